@@ -69,7 +69,7 @@ export class Transit {
     if (!before || before.id !== after?.id || before.revision === after.revision) return null;
     // An estimate has no single cause to wait for.
     if (after.kind === 'average' || next.nodes > MAX_NARRATED_NODES || next.nodes !== shown.nodes) return null;
-    // An attempt of TCP's at a partition takes no time either, but then the other messages do.
+    // If any message takes time, the clock animates the frame, even if a blocked TCP attempt in it takes none.
     if (next.arrives_at.some((at, i) => at > shown.now && at > next.sent_at[i])) return null;
     // A blocked message takes no time under any clock, and no answer waits for it.
     if (!next.sent_at.some((at, i) => at > shown.now && fateOf(next.fate[i]) === FATE.ARRIVES)) return null;
@@ -84,7 +84,7 @@ export class Transit {
    * @param {MessageKind[]} kinds
    */
   constructor(shown, next, kinds) {
-    /** It covers the messages sent after `from`, up to `to`. */
+    /** The transit draws the messages that were sent after `from`, up to `to`. */
     this.from = shown.now;
     this.to = next.now;
     this.#questionId = next.questions?.questions[0].id;
@@ -122,7 +122,7 @@ export class Transit {
   }
 
   /**
-   * Returns the share of its way that one of its messages has covered. It is negative until the message leaves.
+   * Returns how far a message has traveled, as a fraction of its path. The result is negative until it is sent.
    * @param {MessageName} message
    */
   shareOf(message) {

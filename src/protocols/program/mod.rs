@@ -82,7 +82,7 @@ pub struct Node {
     known: Vec<Update>,
     /// The number of client writes to this node's key. It is kept outside the program, and survives a crash.
     written: u32,
-    /// The newest version of the shared key that a message may have brought, but that its handler did not apply.
+    /// The newest version of the shared key that a message may have carried, but that `on_message` did not store.
     unapplied_shared: u32,
     /// The most recent lines that the program printed.
     printed: Vec<Rc<str>>,

@@ -10,8 +10,8 @@ use crate::time::Duration;
 pub const LEAVE_PROPAGATE_DELAY: Duration = Duration::from_secs(1);
 
 impl Node {
-    /// Returns whether the agent's snapshot lists no members, given whether that was so when the agent started. A leave
-    /// empties it (`snapshot.go`, without `RejoinAfterLeave`), and only a successful join fills it again.
+    /// Returns whether the agent's snapshot lists no members. `was_empty` says whether it was empty at startup.
+    /// A leave empties it (`snapshot.go`, without `RejoinAfterLeave`), and only a successful join fills it again.
     pub(crate) fn is_snapshot_empty(&self, was_empty: bool) -> bool {
         self.phase != Phase::Alive || was_empty && self.known <= 1
     }

@@ -5,7 +5,7 @@ import { AS_DISCS, emptyLayout } from './layout.js';
 
 /** @import { Layout, Size } from './layout.js' */
 
-/** The hub's radius: in ems, which leaves room for its role and a value, and at most as a share of the shorter axis. */
+/** The hub's radius. `ems` leaves room for a role and a value. `share` caps it at a fraction of the shorter axis. */
 const HUB_RADIUS = { ems: 2.8, share: 0.34 };
 /** The other nodes leave room for an arrow along the shorter axis. */
 const MAX_RADIUS_SHARE = 0.25;

@@ -31,8 +31,9 @@ import { DIMMED } from '../visual-language.js';
  * @property {import('../marks/comparison-card.js').PlacedCard} [card]
  */
 
-/** Among more nodes, only this many of the latest repairs have a full band. */
+/** The largest cluster in which any exchange can have a full band and the comparison card. */
 export const MAX_CARD_NODES = 16;
+/** In a larger cluster, only this many of the latest repairs have a full band. */
 const MAX_CROWD_BANDS = 8;
 /** Wall milliseconds for which an ended exchange stays, where a caption may name it. */
 const CAPTIONED_MS = { repaired: 4000, other: 2200 };
@@ -154,7 +155,7 @@ function ownOpacity(scene, { messages, outcome, age, isPale }) {
 }
 
 /**
- * Returns an exchange's claim to the card; at most 0 if it has nothing to show there.
+ * Returns an exchange's priority for the comparison card, or at most 0 if it has nothing to show there.
  * @param {Exchange} exchange
  */
 function rankOf({ outcome, compared, age, isPale }) {

@@ -103,7 +103,7 @@ function ofEarlierRounds(scene, arrows) {
   const newest = arrows.findLast(isCause);
   const isSpread = Boolean(summary?.round);
   if (!newest || (!isSpread && (layout.count <= MAX_WHOLE_STEP_NODES || question?.kind === 'replicas'))) return [];
-  // A remedy, like the last of a list of steps, stays until the next action.
+  // If the newest arrow is a repair, a catch-up reply or a listed step, it stays bold as the clock moves on.
   const now = isSpread && !isRemedy(scene, newest) ? clock : Math.min(clock, newest.arrives);
   const round = summary?.gossipInterval ?? frame.interval;
   return arrows.filter(({ arrives }) => arrives <= now - round);

@@ -85,7 +85,7 @@ pub(crate) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update]
 }
 
 /// Returns the outlook of an update that can still spread, or else that of the latest incomplete one. Each is judged
-/// alone, because a node that lacks one update is no target for another.
+/// separately, so that only the nodes that lack that update count as waiting for it.
 fn joint_outlook(world: &dyn World, sides: &Sides, updates: &[Update], poll: &Poll) -> Option<Outlook> {
     let mut obstacle = None;
     for &update in updates.iter().rev().filter(|update| is_incomplete(world, **update)).take(MAX_JUDGED_UPDATES) {

@@ -36,7 +36,7 @@ pub(super) fn heartbeat_behind(
     trigger: &Trigger,
 ) -> Option<NarrativeArrow> {
     let RunningTimer { id, subject, .. } = &old.timer;
-    // The deadline alone cannot tell, because that of an overdue timer moves with the clock.
+    // A later deadline does not prove that the timer restarted: an overdue timer's deadline moves with the clock.
     let is_full = |timer: &RunningTimer| timer.length == Some(timer.end - micros(world.now()));
     let is_restarted = waits.iter().any(|new| new.id == *id && new.subject == *subject && is_full(new));
     if !is_restarted || !SILENCE_TIMERS.contains(&id.as_str()) || world.settings().nodes > MAX_NODES_WITH_HEARTBEATS {

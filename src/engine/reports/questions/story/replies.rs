@@ -30,7 +30,7 @@ struct Awaited {
 }
 
 impl Awaited {
-    /// Returns whether a reply may still come that can be told from those to later commands.
+    /// Returns whether this command may still get a reply that cannot be confused with a later command's.
     fn may_get_reply(&self, world: &dyn World) -> bool {
         match self.redirect {
             Some((sender, _)) => world.is_arriving(&|from, to| from == sender && self.nodes.contains(&to)),
