@@ -49,7 +49,8 @@ const SHAKE = [0, -0.11, 0.1, -0.07, 0.04, 0];
  */
 export function radiusOf({ layout, groups, frame, letters, question, view }, index) {
   const radius = fullRadius(layout, index);
-  // A smaller node would not reach its links or spokes, and clients take part in a lookup or a rolling restart.
+  // Nodes keep their full size where links or spokes must touch them.
+  // They also do during a lookup or a rolling restart, in which clients matter as much as servers.
   if (layout.isShaped || layout.hub || showsOperation({ frame, view })) return radius;
   // A new node is not asked about itself, but its face gives the result of the join.
   if (question?.newcomer?.node === index + 1) return radius;

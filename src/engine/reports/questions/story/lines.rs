@@ -43,7 +43,7 @@ impl Lines {
         self.all.iter().map(Rc::as_ref).rfind(|line| line.action().is_some())
     }
 
-    /// Returns the running nodes that were declared dead, as listed in the open line of false positives.
+    /// Returns the nodes that the open line of false positives lists. Each was declared dead while it was running.
     pub fn falsely_dead(&self) -> Vec<NodeId> {
         self.false_deaths.iter().flat_map(|fold| &fold.nodes).copied().collect()
     }

@@ -28,7 +28,7 @@ pub(super) fn result(world: &dyn World, command: usize, node: NodeId) -> Option<
     Some(Box::new(with_down_nodes(world, result)))
 }
 
-/// Records which of the nodes that a result lists are down now.
+/// Returns `result` with `down` set to the nodes that it lists as passing although they are down.
 fn with_down_nodes(world: &dyn World, mut result: LookupResult) -> LookupResult {
     result.down = result.passing.iter().copied().filter(|listed| !world.is_up(*listed)).collect();
     result
