@@ -393,7 +393,7 @@ export const answerText = (question, frame, index) =>
  * @param {number} node
  */
 export function describeAnswer({ question, frame, tags }, node) {
-  if (!question) return [tags[node - 1]].filter(Boolean);
-  if (question.kind === 'average' || question.answers[node - 1] === ANSWER.DOWN) return [];
-  return [answerText(question, frame, node - 1) ?? '', tags[node - 1]].filter(Boolean);
+  const hasAnswer = question && question.kind !== 'average' && question.answers[node - 1] !== ANSWER.DOWN;
+  const answer = hasAnswer ? answerText(question, frame, node - 1) : undefined;
+  return [answer ?? '', tags[node - 1]].filter(Boolean);
 }

@@ -190,6 +190,12 @@ test('the sum and weight on the stage give the estimate', async () => {
   assert.ok(Math.abs(sum / weight / page.run.shown.estimates[1] - 1) < 0.001);
 });
 
+test('a screen reader gets the role of a crashed node during a question', async () => {
+  const scene = await sceneAt(await FreePlay.start('protocol redis; nodes 6; at 1s kill 1'), 2e6);
+  assert.ok(scene.question);
+  assert.deepEqual(describeAnswer({ ...scene, tags: ['master'] }, 1), ['master']);
+});
+
 for (const protocol of PROTOCOLS) {
   test(`a screen reader gets no missing number when nodes stop: ${protocol}`, async () => {
     const page = await FreePlay.start(
