@@ -7,6 +7,12 @@
 const MOVES = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1, PageUp: 1 };
 
 /**
+ * Returns the menu's buttons that can take the focus.
+ * @param {HTMLDialogElement} dialog
+ */
+export const enabledButtons = (dialog) => [...dialog.querySelectorAll('button')].filter(({ disabled }) => !disabled);
+
+/**
  * Moves the focus among the menu's buttons, or presses the focused one.
  * @param {HTMLDialogElement} dialog
  * @param {KeyboardEvent} event
@@ -19,7 +25,7 @@ export function handleMenuKey(dialog, event, key = event.key) {
   if (event.repeat && key.startsWith('Page')) return event.preventDefault();
   if (key === 'PageDown') target.closest('button')?.click();
   else if (Object.hasOwn(MOVES, key)) {
-    const buttons = [...dialog.querySelectorAll('button')].filter(({ disabled }) => !disabled);
+    const buttons = enabledButtons(dialog);
     const index = buttons.indexOf(/** @type {HTMLButtonElement} */ (target));
     buttons.at((index + MOVES[key]) % buttons.length)?.focus();
   } else return;

@@ -4,7 +4,7 @@ import { allows, isLocked } from '../../session/allowed.js';
 import { changeSetup, commandedSettings } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
 import { sidewaysPageKey } from '../../ui/keys.js';
-import { handleMenuKey } from '../../ui/menu-keys.js';
+import { enabledButtons, handleMenuKey } from '../../ui/menu-keys.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, shortLabel, translated, words } from '../../words/words.js';
 import { candidatesFor, typedSize } from './choices.js';
@@ -132,7 +132,7 @@ export class Menu {
   }
 
   get #stops() {
-    return [...this.#dialog.querySelectorAll('button')];
+    return enabledButtons(this.#dialog);
   }
 
   /** @param {KeyboardEvent} event */
