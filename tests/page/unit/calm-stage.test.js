@@ -95,7 +95,7 @@ for (const nodes of [6, 12, 50]) {
   test(`all ${nodes} nodes compare before the stale one is repaired, and only the repair remains`, async () => {
     const page = await restarted(nodes);
     assert.deepEqual(page.stage.scene.arrows, []);
-    assert.equal(statusOf(page), words.how.nobodySpreads);
+    assert.equal(statusOf(page), words.how.nobodyTellsTheRest);
     await page.run.command('anti-entropy on');
     assert.equal(statusOf(page), words.how.pairsCompare);
     const scenes = await filmUntil(page, () => page.question.state === 'answered');

@@ -84,7 +84,7 @@ export class Column {
     const { run, view } = this.#app;
     // Once a rumor has died down, the line below the nodes says so, or gives the rule of anti-entropy.
     const isExplained = rumorIn({ frame: run.shown, view })?.is_active === false;
-    if (question.reason === 'spread-stopped') return isExplained ? '' : words.how.nobodySpreads;
+    if (question.reason === 'spread-stopped') return isExplained ? '' : words.how.nobodyTellsTheRest;
     const outlook = question.waiting === 'repair' && !isExplained ? words.how.pairsCompare : '';
     return comparisonsText(question, run.shown) || outlook;
   }

@@ -23,7 +23,7 @@ export const how = {
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Voriger Lauf: ${nodes}, ${rounds}`,
   pairsCompare: 'Ab und zu vergleichen zufällige Paare',
-  nobodySpreads: 'Keiner sagt es den Übrigen',
+  nobodyTellsTheRest: 'Keiner sagt es den Übrigen',
   /** @type {(comparisons: number, repairs: number) => string} */
   comparisons: (comparisons, repairs) =>
     `${count(comparisons)} Vergleiche, ${count(repairs)} ${repairs === 1 ? 'Reparatur' : 'Reparaturen'} in einer Runde`,

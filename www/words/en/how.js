@@ -24,7 +24,7 @@ export const how = {
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Previous run: ${nodes} took ${rounds}`,
   pairsCompare: 'Now and then, random pairs compare',
-  nobodySpreads: 'Nobody is telling the rest',
+  nobodyTellsTheRest: 'Nobody is telling the rest',
   /** @type {(comparisons: number, repairs: number) => string} */
   comparisons: (comparisons, repairs) =>
     `${count(comparisons)} comparisons, ${count(repairs)} ${repairs === 1 ? 'repair' : 'repairs'} in one round`,

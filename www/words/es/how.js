@@ -23,7 +23,7 @@ export const how = {
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Ejecución anterior: ${nodes}, ${rounds}`,
   pairsCompare: 'A veces se comparan pares al azar',
-  nobodySpreads: 'Nadie avisa al resto',
+  nobodyTellsTheRest: 'Nadie avisa al resto',
   /** @type {(comparisons: number, repairs: number) => string} */
   comparisons: (comparisons, repairs) =>
     `${count(comparisons)} comparaciones, ${count(repairs)} ${repairs === 1 ? 'reparación' : 'reparaciones'} en una ronda`,
