@@ -273,7 +273,7 @@ export default {
     },
     master: {
       term: 'master',
-      definition: 'In Redis, the node that accepts writes for a share of the keys. Its replicas copy them.',
+      definition: 'The node whose data others copy: the central server or, in Redis, the owner of a share of the keys.',
       forms: 'master, masters',
     },
     shard: {
@@ -299,7 +299,7 @@ export default {
     },
     rollout: {
       term: 'rollout',
-      definition: 'Restarting the nodes one after another, usually to install a new version.',
+      definition: 'A rolling restart: the nodes restart one after another, usually to install a new version.',
       forms: 'rollout, rollouts',
     },
     garbageCollection: {
