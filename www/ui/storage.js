@@ -55,7 +55,7 @@ export class GuardedStorage {
   }
 }
 
-/** Lasts across visits, and is shared by all tabs. */
+/** Lasts across visits, and is shared by all tabs. Safari can clear it after a week without a visit. */
 export const browserStorage = new GuardedStorage(() => localStorage);
 /** Lasts until the tab closes. */
 export const tabStorage = new GuardedStorage(() => sessionStorage);

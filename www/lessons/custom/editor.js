@@ -89,7 +89,7 @@ export class Editor {
     this.#showsSource = showsSource;
     render(nothing, this.#dialog); // The fields are not redrawn while typing, so their bound values are stale.
     render(
-      html`<h2 id="editor-title">${text.editor}</h2><p class="hint">${text.stored}</p>
+      html`<h2 id="editor-title">${text.editor}</h2><p class="hint">${text.stored} ${text.mayExpire}</p>
       <div class="content">${showsSource ? this.#source() : this.#captions()}</div>${this.#warnings}${this.#status}
       <div class="group">${way(text.play, () => this.#start(), 'primary')}
         ${way(words.share.saveMarkdown, () => this.#download())}${way(text.share, () => this.#share())}

@@ -403,6 +403,7 @@ export class Desk {
       <button type="button" class="link" popovertarget="functions">${said.functions}</button>
       <dl id="functions" class="menu" popover>${Object.entries(said.calls).map(([call, does]) => html`<dt>${call}</dt><dd>${does}</dd>`)}</dl>
       <span class="hint" id="editor-exit">${said.wayOut}</span>
+      <span class="hint">${said.mayExpire}</span>
       <p role="alert" class="error">${this.#problem}</p>`, this.#foot);
     const replay = (/** @type {Verdict} */ verdict) => this.#replay(verdict, true);
     const step = (/** @type {Verdict} */ verdict) => this.#stepThroughFailure(verdict);

@@ -43,6 +43,7 @@ export const program = {
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,
   notSaved: 'Not saved: browser storage is unavailable. Download your program.',
+  mayExpire: 'Safari can delete saved work after a week. Download a copy.',
   fromLink: 'From a link',
   versions: 'Versions',
   ownProgram: 'Your current program',

@@ -20,6 +20,7 @@ export default {
     untitled: 'Untitled lesson',
     editor: 'Edit lesson',
     stored: 'Changes are saved in this browser, under Lessons.',
+    mayExpire: 'Safari can delete saved work after a week. Use Save as Markdown to keep a copy.',
     unsaved: 'This browser could not save your changes. Save a file or a link before you leave.',
     name: 'Title',
     step: (/** @type {number} */ step) => `Step ${step}`,
