@@ -175,8 +175,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "version",
         label: "Version",
-        help: "Redis 7.2 adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes \
-               less often, and 9.1 lets the best replica start its election immediately.",
+        help: "Redis 7.2 gossips FORGET and adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, \
+               9.0 redials dead nodes less often, and 9.1 lets the best replica start its election immediately.",
         source: "the version used for validation; Valkey: clusterGetFailedPrimaryRank (valkey-io/valkey 8.1: \
                  src/cluster_legacy.c)",
         default: "redis-7.0",

@@ -118,8 +118,8 @@ export default {
   'Ping interval': 'Ping-Intervall',
   'A node is pinged once its last pong is this old. 0 means half the node timeout.':
     'Ein Knoten wird angepingt, sobald sein letzter Pong so alt ist. 0 bedeutet das halbe Knoten-Timeout.',
-  'Redis 7.2 adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes less often, and 9.1 lets the best replica start its election immediately.':
-    'Redis 7.2 sendet 48 Bytes mehr pro Ping. Valkey 8.1 staffelt gleichzeitige Wahlen, 9.0 wählt tote Knoten seltener an, und in 9.1 startet das beste Replikat seine Wahl sofort.',
+  'Redis 7.2 gossips FORGET and adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes less often, and 9.1 lets the best replica start its election immediately.':
+    'Redis 7.2 verbreitet FORGET und sendet 48 Bytes mehr pro Ping. Valkey 8.1 staffelt gleichzeitige Wahlen, 9.0 wählt tote Knoten seltener an, und in 9.1 startet das beste Replikat seine Wahl sofort.',
   'The last resort: removes these nodes even if they are alive. The node that runs the command stops answering gossip for 34 s.':
     'Das letzte Mittel: entfernt diese Knoten, auch wenn sie laufen. Der ausführende Knoten beantwortet 34 s lang keinen Gossip.',
   'A fallback partition hands its data back after being idle for one to two times this long.':

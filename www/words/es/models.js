@@ -118,8 +118,8 @@ export default {
   'Ping interval': 'Intervalo de ping',
   'A node is pinged once its last pong is this old. 0 means half the node timeout.':
     'Se envía un ping a un nodo cuando su último pong tiene esta antigüedad. 0 es la mitad del tiempo límite.',
-  'Redis 7.2 adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes less often, and 9.1 lets the best replica start its election immediately.':
-    'Redis 7.2 añade 48 bytes a cada ping. Valkey 8.1 escalona las elecciones simultáneas, 9.0 reconecta menos con los nodos caídos y en 9.1 la mejor réplica inicia su elección de inmediato.',
+  'Redis 7.2 gossips FORGET and adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes less often, and 9.1 lets the best replica start its election immediately.':
+    'Redis 7.2 difunde FORGET y añade 48 bytes a cada ping. Valkey 8.1 escalona las elecciones simultáneas, 9.0 reconecta menos con los nodos caídos y en 9.1 la mejor réplica inicia su elección de inmediato.',
   'The last resort: removes these nodes even if they are alive. The node that runs the command stops answering gossip for 34 s.':
     'El último recurso: elimina estos nodos aunque estén vivos. El nodo que ejecuta la orden deja de responder al gossip durante 34 s.',
   'A fallback partition hands its data back after being idle for one to two times this long.':
