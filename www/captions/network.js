@@ -65,8 +65,7 @@ export function ringText({ newcomer }, { ring }) {
   const say = words.question.newcomer;
   if (!newcomer || newcomer.ring_share === null) return '';
   if (newcomer.blocker) return say.blockedBy(newcomer.blocker);
-  if (newcomer.awaits_peers) return say.awaitsPeers;
-  if (newcomer.ring_share > 0) return say.serves(newcomer.ring_share);
+  if (newcomer.ring_share > 0 && !newcomer.awaits_peers) return say.serves(newcomer.ring_share);
   return ring?.has_shards ? say.noSlots : say.awaitsRing;
 }
 

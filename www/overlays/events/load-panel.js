@@ -11,7 +11,7 @@ import { words } from '../../words/words.js';
 
 /** @import { Shown } from '../../stage/operations.js' */
 
-const CHART = { x: 0, y: 0, width: 470, height: 200 };
+const CHART = { x: 0, y: 0, width: 470, height: 170 };
 /** The chart's time axis is at least this long. */
 const MIN_SECONDS = 40;
 
@@ -96,11 +96,12 @@ export class LoadPanel {
     const plot = {
       title: words.load.queues.chart,
       x: { label: '', suffix: ' s', min, max },
-      y: { label: '', max: nodes, ticks: [0, Math.round(nodes / 2), nodes] },
+      y: { label: '', max: nodes, ticks: [0, nodes] },
       lines,
     };
-    return html`<svg class="queue-chart" viewBox="0 0 ${CHART.width} ${CHART.height}" role="img"
-      aria-label=${this.#plots?.describePlot(plot) ?? plot.title}>${this.#plots?.drawPlot(plot, CHART).body}</svg>`;
+    const { body = nothing, bottom = CHART.height } = this.#plots?.drawPlot(plot, CHART) ?? {};
+    return html`<svg class="queue-chart" viewBox="0 0 ${CHART.width} ${bottom}" role="img"
+      aria-label=${this.#plots?.describePlot(plot) ?? plot.title}>${body}</svg>`;
   }
 
   /** @param {import('../../engine/generated.js').LinkQueues} queues */

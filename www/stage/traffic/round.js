@@ -2,6 +2,7 @@
 import { lastActionAt } from '../../engine/acts.js';
 import { pathBetween, straightPath } from '../layout/paths.js';
 import { MAX_NARRATED_NODES } from '../transit.js';
+import { failureLabel } from './failure-label.js';
 import { flightAt } from './flight.js';
 import { faint } from './routine.js';
 
@@ -9,6 +10,8 @@ import { faint } from './routine.js';
 
 /** Between a dot's center and its arrows, in ems. */
 const DOT_GAP = 0.4;
+/** The labels of causes are placed first. */
+const FIRST_LOSS_RANK = 1000;
 
 /**
  * Dots have no rim to bend around, and straight arrows show best which ones share a sender.
@@ -40,16 +43,20 @@ function hasOtherPicture({ view, kin, layout, flights, rival }) {
  * @returns {MessageArrow[]}
  */
 export function roundArrows(scene) {
-  const { question, flights, run, clock } = scene;
+  const { question, flights, run, clock, kinds } = scene;
   if (question?.kind !== 'update' || hasOtherPicture(scene)) return [];
   // After a kill or a partition, an earlier message would seem to have reached a dead node or passed a wall.
   const actedAt = lastActionAt(run.acts, clock);
   const messages = flights.roundMessages?.filter((one) => one.sent_at <= clock && one.arrives_at > actedAt) ?? [];
   // Of several messages on their way to one node, only one brings news, and a look-ahead has made that one a cause.
   const areCausesKnown = flights.summaries?.[question.id]?.knownUntil !== undefined;
-  return messages.map((message) => {
+  return messages.map((message, i) => {
     const { isLost, ...flight } = flightAt(scene, message, pathOf(scene, message));
-    if (isLost) return { ...flight, variant: 'lost', color: 'ink' };
+    if (isLost) {
+      // Of equal labels that have a rank, only one is written.
+      const label = failureLabel(question.value ?? kinds[message.kind].label, message.fate);
+      return { ...flight, variant: 'lost', color: 'ink', label, labelRank: FIRST_LOSS_RANK + i };
+    }
     const isNews = message.is_news && !areCausesKnown;
     return isNews ? { ...flight, variant: 'news' } : faint({ ...flight, variant: 'routine' });
   });

@@ -40,9 +40,8 @@ export const newcomer = {
   hasStopped: (/** @type {number} */ node) => `Node ${node} has stopped.`,
   contactIsDown: (/** @type {number} */ contact) => `Its contact, node ${contact}, is down.`,
   noSlots: 'It has no slots until an operator assigns some.',
-  awaitsRing: 'It has no part of the ring yet.',
+  awaitsRing: 'It is still joining the ring.',
   blockedBy: (/** @type {number} */ node) => `The ring cannot change until node ${node} is back.`,
-  awaitsPeers: 'Some still list it as joining.',
   serves: (/** @type {number} */ share) => `It now serves ${percent(share)} of the ring.`,
   /** The lines of its face. */
   share: (/** @type {number} */ share) => [`${percent(share)} of`, 'the ring'],
