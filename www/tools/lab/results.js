@@ -1,4 +1,5 @@
 /** What came of a sweep, as lines to draw, rows to read and a table to keep. */
+import { usesRounds } from '../../session/setup.js';
 import { decimal, words as say } from '../../words/words.js';
 import { placeOf } from './question.js';
 
@@ -37,7 +38,7 @@ export function pictureOf(cells, summaries, expected, { knob, log, y }) {
 /** What a metric is counted in here. @param {Metric} metric @param {Cell[]} cells @param {(knob: string) => string} usual  A knob's default. */
 export function unitOf({ unit }, cells, usual) {
   if (unit !== 'rounds or seconds') return unit;
-  const inRounds = cells.map(({ setup }) => ['rounds', 'sweep'].includes(setup.knobs.clock ?? usual('clock')));
+  const inRounds = cells.map(({ setup }) => usesRounds({ clock: setup.knobs.clock ?? usual('clock') }));
   if (inRounds.every(Boolean)) return 'rounds';
   return inRounds.some(Boolean) ? unit : 'seconds';
 }
