@@ -25,7 +25,7 @@ use crate::engine::message::Name;
 use crate::engine::reports::MindDetails;
 use crate::knob::Problem;
 use crate::protocol::NodeId;
-use crate::registry::Registry;
+use crate::registry::{Entry, Registry};
 use crate::settings::{MAX_NODES_ON_PAGE, Setup};
 use crate::sim::{legacy, scenario};
 use crate::time::Instant;
@@ -72,9 +72,20 @@ pub fn catalog() -> JsValue {
     let catalog = to_js(&catalog);
     let protocols = Reflect::get(&catalog, &"protocols".into()).expect("the catalog is an object");
     for (protocol, entry) in Array::from(&protocols).iter().zip(registry().entries()) {
-        extend(protocol, &catalog::ProtocolDetails::from(entry));
+        with_details(protocol, entry);
     }
     catalog
+}
+
+/// Adds the fields that only JavaScript's catalog has to a protocol and its settings.
+fn with_details(protocol: JsValue, entry: &Entry) -> JsValue {
+    let knobs = Reflect::get(&protocol, &"knobs".into()).expect("a protocol is an object");
+    for (object, knob) in Array::from(&knobs).iter().zip(entry.knobs()) {
+        if let Some(&(_, value)) = entry.preset.iter().find(|(name, _)| *name == knob.name) {
+            Reflect::set(&object, &"preset".into(), &value.into()).expect("a setting is an object");
+        }
+    }
+    extend(protocol, &catalog::ProtocolDetails::from(entry))
 }
 
 /// Returns a random seed from the browser's entropy source.
@@ -296,7 +307,7 @@ impl Workshop {
         if let Some(reports) = self.engine.reports() {
             Reflect::set(&protocol, &"captions".into(), &to_js(&reports.captions())).expect("a protocol is an object");
         }
-        extend(protocol, &registry().find(entry.name).ok().map(catalog::ProtocolDetails::from))
+        registry().find(entry.name).map_or(JsValue::NULL, |entry| with_details(protocol, entry))
     }
 
     /// Returns the network faults: each node's side of a partition, and the groups that cannot reach other groups.

@@ -104,6 +104,8 @@ pub struct Entry {
     pub default_nodes: u32,
     /// See [`Protocol::MAIN_SETTINGS`].
     pub main_settings: &'static [&'static str],
+    /// See [`Protocol::PRESET`].
+    pub preset: &'static [(&'static str, &'static str)],
     /// The protocol's group in the page's menu.
     pub category: Category,
     /// See [`Protocol::TOPOLOGY`].
@@ -134,6 +136,7 @@ impl Entry {
             info: P::INFO,
             default_nodes: 4,
             main_settings: P::MAIN_SETTINGS,
+            preset: P::PRESET,
             category: Category::Other,
             topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,
@@ -153,6 +156,7 @@ impl Entry {
         Self {
             info: P::INFO,
             main_settings: P::MAIN_SETTINGS,
+            preset: P::PRESET,
             topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,
             rolling_restart: P::ROLLING_RESTART,

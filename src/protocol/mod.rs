@@ -363,6 +363,9 @@ pub trait Protocol: Clone + Sized + 'static {
     /// The names of the settings that the “What if…” dialog offers to change. They can include `nodes` and `topology`.
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
 
+    /// The settings, by name and value, that replace the defaults when a user chooses this protocol on the page.
+    const PRESET: &'static [(&'static str, &'static str)] = &[];
+
     /// The rolling restart that the page offers, with its preset for a gossip storm.
     const ROLLING_RESTART: Option<RollingRestart> = None;
 

@@ -30,7 +30,10 @@ export interface Setup {
 export interface Problem extends Pick<Rust.Refusal, 'field' | 'message'>, Partial<Omit<Rust.Refusal, 'field' | 'message'>> {}
 
 export type Choice = Rust.Named;
-export type Knob = Rust.KnobEntry;
+export interface Knob extends Rust.KnobEntry {
+  /** Replaces the default when the user chooses the protocol. */
+  preset?: string;
+}
 export type MessageShape = Rust.Shape;
 export type MessageKind = Rust.MessageKind;
 export type Deed = Rust.Deed;

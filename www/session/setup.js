@@ -22,6 +22,14 @@ const STOP_RULE = ['stop', 'k'];
 export const usesRounds = ({ clock }) => clock === 'rounds' || clock === 'sweep';
 
 /**
+ * Returns the preset that a protocol declares.
+ * @param {readonly Knob[]} knobs
+ * @returns {Values}
+ */
+const declaredPresetOf = (knobs) =>
+  Object.fromEntries(knobs.flatMap(({ name, preset }) => (preset === undefined ? [] : [[name, preset]])));
+
+/**
  * Returns the value of every setting that the user has not changed.
  * @param {Setup} setup
  * @param {readonly Knob[]} knobs
@@ -32,7 +40,12 @@ function baselineOf(setup, knobs, latency) {
   const preset = presetOf(setup);
   // Synchronous rounds ignore latency, so another latency brings timers with it.
   if (latency !== undefined && preset.latency && !isSameValue(latency, preset.latency)) delete preset.clock;
-  return { ...defaultsOf(knobs), ...preset };
+  // A link, file or lesson begins without the declared preset, and must not gain it through an unrelated change.
+  const declared = filtered(declaredPresetOf(knobs), (name, value) => {
+    if (!setup.changed) return false;
+    return setup.changed.includes(name) || !differs(setup.knobs, name, value);
+  });
+  return { ...defaultsOf(knobs), ...declared, ...preset };
 }
 
 /**
@@ -110,6 +123,7 @@ export function changeSetup(setup, choices, knobs, isLocked = isLockedByLink) {
     : changesOf(setup, knobs, isLocked);
   const wanted = { ...kept, ...chosen };
   const baseline = baselineOf(next, knobs, wanted.latency);
+  if (protocol) Object.assign(baseline, declaredPresetOf(knobs));
   const changes = filtered(wanted, (name, value) => !(name in chosen) || differs(baseline, name, value));
   return {
     ...next,

@@ -8,6 +8,7 @@ import { changeSetup, commandedSettings } from '../../../www/session/setup.js';
 import { varied } from '../../../www/tools/compare/variables.js';
 import { openEdgeList } from '../../../www/tools/custom-graph/custom-graph.js';
 import { candidatesFor } from '../../../www/tools/title/choices.js';
+import { changedSettings } from '../../../www/tools/title/details.js';
 import { Settings } from '../../../www/tools/workbench/settings.js';
 import { Experiment } from '../../../www/tools/workbench/what-if/experiment.js';
 import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
@@ -199,4 +200,39 @@ test('Compare and What if’s Protocol apply no other system’s preset', async 
   await whatIf(app, 'protocol', 'rumor');
   assert.deepEqual(app.setup.knobs, { loss: '10%' });
   assert.deepEqual(varied(setup, 'protocol', 'rumor', catalog).knobs, { loss: '10%' });
+});
+
+test('a declared preset comes with choosing the system, and leaves links and their titles alone', async () => {
+  const retryOf = ({ setup, protocol }) => {
+    const title = changedSettings({ setup, protocol, run: { acts: [], shown: { nodes: setup.nodes } } });
+    return { value: setup.knobs['retry-interval'] ?? '10s', isInTitle: title.length > 0 };
+  };
+  for (const route of ['title', 'workbench']) {
+    const app = appWith(OPENING);
+    await ROUTES[route](app, 'protocol', 'dynamo');
+    await whatIf(app, 'nodes', '8');
+    assert.deepEqual(retryOf(app), { value: '1s', isInTitle: false });
+    await ROUTES.workbench(app, 'retry-interval', '10s');
+    await ROUTES[route](app, 'nodes', '9');
+    assert.deepEqual(retryOf(app), { value: '10s', isInTitle: true });
+  }
+  const linked = (knobs) => appWith({ ...OPENING, protocol: 'dynamo', knobs });
+  assert.deepEqual(retryOf(linked({ 'retry-interval': '1s' })), { value: '1s', isInTitle: true });
+  const app = linked({});
+  for (const nodes of ['8', '9', '10']) {
+    assert.deepEqual(retryOf(app), { value: '10s', isInTitle: false });
+    await whatIf(app, 'nodes', nodes);
+  }
+});
+
+test('with Dynamo’s preset, a restarted replica catches up within a second and two round trips', () => {
+  // Node 6 is one of the cart's replicas with this seed.
+  const setup = changeSetup(OPENING, { protocol: 'dynamo', nodes: '6' }, knobsOf('dynamo'));
+  for (let restart = 8; restart < 18; restart += 1) {
+    const engine = new glue.Workshop({ ...setup, commands: ['3s kill 6', '5s put 1', `${restart}s restart 6`] });
+    engine.advance((restart + 1.4) * 1e6, Infinity);
+    const { end } = engine.questions().questions.find(({ kind }) => kind === 'replicas');
+    assert.ok(end > restart * 1e6, `restart at ${restart} s`);
+    engine.free();
+  }
 });
