@@ -85,6 +85,18 @@ test('the chart and the event list count live nodes', async () => {
   }
 });
 
+test('the chart ends at the frame on screen, even if the engine is ahead', async () => {
+  const app = appOf('protocol rumor; nodes 50; seed 1; set clock rounds; at 0s inject 1 pizza', 3.5);
+  app.engine.advance(6e6, Infinity);
+  const { current } = await new SpreadView(app).load();
+  assert.equal(current.round.at(-1), 3.5);
+  // Time does not run backward, and no node forgets the update.
+  for (const values of [current.round, current.knows]) {
+    const ascending = values.toSorted((a, b) => a - b);
+    assert.deepEqual(values, ascending);
+  }
+});
+
 test('a suspicion chart claims no suspicion before there is one, and dates the verdict from the crash', async () => {
   assert.doesNotMatch((await view(play('protocol swim; nodes 6', 5), { kind: 'chart' })).title, /suspected/);
   const { title, texts } = await view(play(crash('swim'), 10), { kind: 'chart' });

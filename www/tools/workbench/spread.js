@@ -44,12 +44,16 @@ export function shareFound({ noticed, up }) {
  */
 function samplesOf(source, series) {
   const { interval, up, knows, round: now } = source.run.shown;
-  const round = [...series.at.map((seconds) => (seconds * 1e6) / interval), now];
+  const sampled = series.at.map((seconds) => (seconds * 1e6) / interval);
+  // The engine can be ahead of the frame on screen, which ends the curve.
+  const past = sampled.filter((round) => round < now);
+  const round = [...past, now];
   if (tracksCrashes(source)) {
     const found = shareFound(series);
-    return { round, knows: [...found, found.at(-1) ?? null] };
+    const latest = found[sampled.findLastIndex((round) => round <= now)];
+    return { round, knows: [...found.slice(0, past.length), latest ?? null] };
   }
-  return { round, knows: [...series.knows, up > 0 ? knows / up : 0] };
+  return { round, knows: [...series.knows.slice(0, past.length), up > 0 ? knows / up : 0] };
 }
 
 export class SpreadView {
