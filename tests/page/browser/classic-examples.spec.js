@@ -77,7 +77,7 @@ test('a Consul lookup', async ({ page }) => {
   test.slow();
   const { press, caption } = await choose(page, 'Consul');
   await press('Register');
-  await expect(page.locator('.story')).toContainText('Renewed web at 4');
+  await expect(page.locator('.story')).toContainText('Updated web at 4');
   await press('Kill');
   await press('Look up');
   await expect(page.locator('.story')).toContainText('on 1, 4, 7 (4 is stale)');

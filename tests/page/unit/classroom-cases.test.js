@@ -52,7 +52,7 @@ test('a write that a majority has is not drawn as stuck, but one in the minority
   const minority = await at(17.5, scenario);
   assert.equal(stopwatchOf(minority.question, minority.frame).isSuccess, false);
   const { page, question, frame } = await at(18.9, scenario);
-  assert.equal(page.caption, 'Node 5 renews its registration of db. The renewal reached a majority of the servers.');
+  assert.equal(page.caption, 'Node 5 updates its registration of db. The update reached a majority of the servers.');
   const { time, label, isSuccess } = stopwatchOf(question, frame);
   assert.deepEqual([time, label, isSuccess], ['0.12 s', 'until a majority had it', true]);
 });

@@ -254,7 +254,7 @@ test('an update that waits at a paused server has not been written, and is only 
   const scenario = 'consul; nodes 6; at 1s pause 1; at 2s inject 1; at 4s kill 1';
   const { page, question } = await at(3, scenario);
   assert.equal(page.caption, 'You told node 1 to write an update. Further progress waits for a paused node.');
-  assert.equal(countText(question), '0 of 3 servers have the renewal');
+  assert.equal(countText(question), '0 of 3 servers have the update');
   assert.match((await at(5, scenario, true)).page.caption, /^You told node 1 to write an update/);
 });
 

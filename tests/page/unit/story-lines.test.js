@@ -55,13 +55,13 @@ const STORIES = [
   [
     'consul; nodes 6; seed 1; at 0.297927s kill 1; at 5.290637s inject 5; at 17.631706s restart 1',
     'Killed leader 1: node 3 elected in 15.9 s',
-    'Renewed db at 5: both servers in 11.7 s',
+    'Updated db at 5: both servers in 11.7 s',
     'Restarted 1: all 3 servers have the update in 0.65 s',
   ],
   [
     'consul; nodes 6; seed 1; at 0.330039s kill 3; at 0.843019s kill 2; at 3.277097s inject 5; at 4.051831s restart 2',
     'Killed 2 and 3: stuck, no majority',
-    'Renewed db at 5: stuck, no majority',
+    'Updated db at 5: stuck, no majority',
     'Restarted 2: node 1 re-elected in 4.1 s',
     'Both servers have the update after 5.1 s',
   ],

@@ -219,8 +219,10 @@ test('a gesture is named after its commands', async () => {
   for (const [texts, label] of Object.entries(labels)) assert.equal(await labelAfter(texts.split(';')), label);
 });
 
-test('a lookup and a rolling restart are named like their buttons', async () => {
-  const { stack, give } = await open(parse('protocol consul; nodes 8'));
+test('a registration, a lookup and a rolling restart are named for what they do', async () => {
+  const { stack, give, run } = await open(parse('protocol consul; nodes 8'));
+  await give('inject 5');
+  assert.equal(labelOf(stack.nextUndo, run.shown), 'update the service at node 5');
   await give('ask 5 1');
   assert.equal(labelOf(stack.nextUndo), 'look up at node 5');
   await give('rolling 4 1 2s 80ms');

@@ -30,13 +30,15 @@ function targetOf(command) {
 /**
  * Returns a label such as “kill node 2” or “cut 1–3”.
  * @param {Pick<import('../../session/undo.js').Gesture, 'texts' | 'acts'>} gesture
+ * @param {import('../../engine/types.js').Frame} [frame] Where its nodes run services, an inject updates one.
  */
-export function labelOf({ texts, acts = [] }) {
+export function labelOf({ texts, acts = [] }, frame) {
   const say = words.replay;
   if (texts.length === 0) return say.switchBranch;
   // A gesture that an older release saved has only its text.
   const { verb, text, command } = acts[0] ?? readAct(`0s ${texts[0]}`);
-  const name = Object.hasOwn(say.verbs, verb) ? say.verbs[verb] : verb;
+  const usualName = Object.hasOwn(say.verbs, verb) ? say.verbs[verb] : verb;
+  const name = verb === 'inject' && frame?.questions?.services ? say.updateService : usualName;
   const asWritten = name + text.slice(verb.length);
   if (!command) return asWritten;
   const link = linkName(command);

@@ -59,8 +59,7 @@ const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'node
 /** @param {ActionQuestion & { isRenewal?: boolean }} question */
 function update({ merge, value, isRenewal }) {
   if (merge) return mergedWrites(merge, false);
-  if (isRenewal) return 'the renewal';
-  if (value === null) return 'the update';
+  if (isRenewal || value === null) return 'the update';
   return /[^A-Z]/.test(value) ? quote(value) : `update ${value}`;
 }
 const isRemoval = (/** @type {ActionQuestion} */ q) => !q.merge && (q.is_removal || q.action === 'remove');

@@ -34,6 +34,7 @@ export const replay = {
     'block-udp': 'block UDP',
   }),
   restore: 'restore',
+  updateService: 'update the service at',
   switchBranch: 'switch branch',
   newRun: 'new run',
   speed: (/** @type {string} */ factor) => `Playback speed: ${factor}×.`,

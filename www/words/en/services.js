@@ -12,7 +12,7 @@ const named = (ids) =>
   ids.length > MAX_LISTED ? `${count(ids.length)} nodes` : `${ids.length === 1 ? 'node' : 'nodes'} ${list(ids)}`;
 
 export const serviceActions = {
-  register: ['Register', 'renew the registration of a client’s service'],
+  register: ['Register', 'update the registration of a client’s service'],
   lookUp: ['Look up', 'ask a server where a service runs'],
 };
 
@@ -23,9 +23,9 @@ export const services = {
   runs: (/** @type {string} */ service) => `runs ${service}`,
   invitation: 'The servers know where each service runs. Try Register, Kill and Look up.',
   /** @type {(service: string, node: number) => string} */
-  renewed: (service, node) => `Node ${node} renews its registration of ${service}.`,
+  renewed: (service, node) => `Node ${node} updates its registration of ${service}.`,
   /** @type {(service: string, node: number) => string} */
-  renewedLine: (service, node) => `Renewed ${service} at ${node}`,
+  renewedLine: (service, node) => `Updated ${service} at ${node}`,
   /** @type {(service: string, node: number) => string} */
   lookupLine: (service, node) => `Looked up ${service} at ${node}`,
   request: (/** @type {string} */ service) => `where is ${service}?`,
