@@ -333,6 +333,7 @@ fn label(measure: Measure) -> String {
         Measure::FailedRequests => "Failed requests",
         Measure::RequestLatency => "Request latency",
         Measure::Messages => "Messages",
+        Measure::MessagesPerNode => "Messages per node",
         Measure::Bytes => "Traffic",
         Measure::OutOfDateTime => "Time until replicas agree",
         Measure::LostWrites => "Writes lost",

@@ -47,6 +47,8 @@ pub enum Measure {
     LostWrites,
     /// The number of nodes that were declared dead while running, up to the end of a rolling restart's window.
     FalseDeaths,
+    /// Messages sent per second, divided by the larger of the numbers of live nodes at the window's start and end.
+    MessagesPerNode,
 }
 
 /// The unit of a [`Measure`].
@@ -104,7 +106,7 @@ impl Measure {
             | Self::FailedRequests => Unit::Share,
             Self::StandbyNodes | Self::FalseDeaths => Unit::Nodes,
             Self::FalseAlarms => Unit::PerMinute,
-            Self::Messages => Unit::PerSecond,
+            Self::Messages | Self::MessagesPerNode => Unit::PerSecond,
             Self::Bytes => Unit::BytesPerSecond,
         }
     }
@@ -125,7 +127,12 @@ impl Measure {
             }
             Self::LostWrites => Some(Action::ConcurrentWrites),
             Self::FalseDeaths => Some(Action::RollingRestart),
-            Self::FalseAlarms | Self::BelievedDead | Self::StandbyNodes | Self::Messages | Self::Bytes => None,
+            Self::FalseAlarms
+            | Self::BelievedDead
+            | Self::StandbyNodes
+            | Self::Messages
+            | Self::MessagesPerNode
+            | Self::Bytes => None,
         }
     }
 }

@@ -1298,7 +1298,7 @@ export type Mark = {
 export type MarkKind = "suspect" | "dead" | "alive" | "false-positive" | "peak";
 
 /** A quantity that “What if” compares. Less is better in all of them. */
-export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths";
+export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths" | "messages-per-node";
 
 /** Whether a measure is a setting's benefit or its cost. */
 export type MeasureRole = "gain" | "cost";

@@ -89,6 +89,7 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
         Measure::StandbyNodes => Box::new(|run, _| Next::Done(outages::standby_nodes(run))),
         Measure::OutOfDateTime => requests::out_of_date(span),
         Measure::StaleReads | Measure::FailedRequests | Measure::RequestLatency => requests::meter(measure, model),
+        Measure::MessagesPerNode => messages_per_node(span),
         Measure::FalseAlarms | Measure::Messages | Measure::Bytes => {
             let is_lossless = model.is_lossless();
             Box::new(move |run, before| rate(measure, span, is_lossless, run, before))
@@ -251,6 +252,21 @@ fn why_no_false_alarms(run: &dyn Trial, is_lossless: bool) -> Reason {
     } else {
         Reason::LossTolerated
     }
+}
+
+/// Measures the message rate of the average live node.
+fn messages_per_node(span: Span) -> Meter {
+    let mut senders = 1;
+    Box::new(move |run, before| {
+        // A node that crashes during the window has sent some of its messages.
+        senders = run.tally().up.max(senders);
+        let per_node = |total: Measured| Measured { value: total.value.map(|rate| rate / f64::from(senders)), ..total };
+        match rate(Measure::Messages, span, false, run, before) {
+            Next::Done(total) => Next::Done(per_node(total)),
+            Next::Provisional(total, at) => Next::Provisional(per_node(total), at),
+            pending => pending,
+        }
+    })
 }
 
 /// Measures messages, bytes or false alarms over time. Traffic grows as an update spreads, so its window is extended by

@@ -97,6 +97,12 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     };
     let mut measures: Vec<_> = impacts.iter().map(ask).collect();
     adapt(&mut measures, [before, after]);
+    // A larger cluster sends more in total even if the load on each node is constant. During a spread, though, the
+    // load would seem to fall, because more of the nodes are still waiting for the update.
+    let is_spread = measures.iter().any(|asked| asked.id.action() == Some(Action::Inject));
+    if setting == "nodes" && !is_spread && measures.iter().any(|asked| asked.id == Measure::Messages) {
+        measures.push(asked(Measure::MessagesPerNode, Role::Cost));
+    }
     let overlaps = |model: &Model| model.is_sloppy && model.clients.is_some_and(|clients| clients.quorums_overlap);
     for asked in &mut measures {
         if asked.id == Measure::StaleReads && overlaps(before) && overlaps(after) {

@@ -148,6 +148,20 @@ test('the first view has the main gain, and every measure that got worse', () =>
   assert.deepEqual(shownFor(5, 5, 5, 5), ['last-delivery', 'messages']);
 });
 
+test('another size also gives the load per node, which is constant in SWIM and linear with heartbeats', async () => {
+  const loadsOf = async (scenario, nodes) => {
+    const shown = mainFindings((await answer(scenario, 'nodes', nodes)).findings);
+    const ids = shown.map(({ asked }) => asked.id);
+    assert.deepEqual(ids, ['detection-time', 'messages', 'messages-per-node']);
+    return [shown[2].comparison.before.value, shown[2].comparison.after.value];
+  };
+  // Each live node sends one heartbeat per second to every other node.
+  assert.deepEqual(await loadsOf('protocol heartbeat; nodes 4; at 0.2s kill 4', '8'), [3, 7]);
+  // A ping and an ack per period (Das et al., 2002), plus the indirect probes and gossip about the crash.
+  const [small, large] = await loadsOf('protocol swim; nodes 12; at 0.2s kill 12', '50');
+  assert.ok(small >= 2 && Math.abs(large / small - 1) < 0.25, `${small} and ${large}`);
+});
+
 test('a spread is given in rounds only if both runs’ rounds are as long, and the earlier run has its bars', async () => {
   const { measurement } = await answer('nodes 64; set clock rounds; at 0.5s inject 1', 'fanout', '3');
   const { rounds, round } = measurement.previousSpread;

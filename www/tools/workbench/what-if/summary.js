@@ -23,11 +23,24 @@ const byImportance = (findings) => [
 ];
 
 /**
+ * Whether the findings show how the load scales. All of them are then shown, since what stays the same is the point.
+ * @param {Finding[]} findings
+ */
+const isAboutScale = (findings) => findings.some(({ asked }) => asked.id === 'messages-per-node');
+
+/**
+ * Returns the measures to show without regard to their results.
+ * @param {Finding[]} findings
+ */
+const usualFindings = (findings) =>
+  isAboutScale(findings) ? findings : byImportance(findings).slice(0, MAIN_MEASURES);
+
+/**
  * Returns the measures for the first view: the main gain, and everything that got worse. Others fill it up to two.
  * @param {Finding[]} findings
  */
 export function mainFindings(findings) {
-  if (!findings.every(isCompared)) return byImportance(findings).slice(0, MAIN_MEASURES);
+  if (isAboutScale(findings) || !findings.every(isCompared)) return usualFindings(findings);
   // Single runs have no verdicts, so any measure may be the one that got worse.
   if (findings[0]?.after.length === 1) return findings;
   const withVerdict = (/** @type {string} */ verdict) => findings.filter((one) => one.comparison.verdict === verdict);
@@ -57,8 +70,11 @@ function verdictText(finding) {
  */
 function resultOf(finding, { hasChange, isRevealed }) {
   const verdict = isRevealed ? verdictText(finding) : '';
-  if (verdict) return html`<b class="verdict">${verdict}</b>`;
   const pair = pairOf(finding);
+  // The earlier value stays in view, because “about the same” alone gives no amount.
+  const earlier =
+    pair && finding.comparison?.verdict === 'same' ? html`<b class="old">${pair.beforeAlone}</b> → ` : nothing;
+  if (verdict) return html`${earlier}<b class="verdict">${verdict}</b>`;
   const after = html`<b class="new">${pair && isRevealed ? pair.after : '?'}</b>`;
   if (!pair || !hasChange) return after;
   return html`${pair.isMean && isRevealed ? html`<small>${words.whatIf.mean}</small> ` : nothing}
@@ -71,7 +87,7 @@ function resultOf(finding, { hasChange, isRevealed }) {
  */
 export function pairList(findings, state) {
   // Which measures have changed would give the result away.
-  const shown = state.isRevealed ? mainFindings(findings) : byImportance(findings).slice(0, MAIN_MEASURES);
+  const shown = state.isRevealed ? mainFindings(findings) : usualFindings(findings);
   const rows = shown.map(
     (finding) => html`<div data-measure=${finding.asked.id}>
       <dt>${measureWords(finding.asked).label}</dt><dd>${resultOf(finding, state)}</dd></div>`,

@@ -320,6 +320,8 @@ function claimOf(finding) {
   const { kind } = comparison.after;
   const say = words.whatIf;
   const measure = measureWords(asked);
+  // The load per node has only figures, because “more” would sound the same for 10% as for ten times.
+  if (!('more' in measure)) return [];
   const direction = { more: 1, less: -1, same: 0, unknown: 0 }[comparison.verdict];
   const isEndless = kind === 'never' || kind === 'not-within';
   if (isEndless && 'never' in measure && after.every((result) => result.kind === kind)) {
