@@ -75,11 +75,13 @@ function control(field, change) {
  */
 function segments(field, change) {
   const options = field.choices.map(
-    ({ name, label }) => html`<label><input type="radio" name=${idOf(field)} .checked=${name === field.value}
+    ({ name, label }) => html`<label><input type="radio" name="choice" .checked=${name === field.value}
       @change=${() => change(field.name, name)}>${label}</label>`,
   );
+  // A form groups the buttons. Lit reuses them for other fields, and renaming a checked one would uncheck another.
+  const group = html`<form class="segments" @submit=${(/** @type {Event} */ event) => event.preventDefault()}>${options}</form>`;
   return html`<fieldset class="field" title=${field.help} ?disabled=${isDisabled(field)}>
-    <legend>${field.label}</legend><div class="segments">${options}</div></fieldset>`;
+    <legend>${field.label}</legend>${group}</fieldset>`;
 }
 
 /**
