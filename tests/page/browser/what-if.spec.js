@@ -300,3 +300,27 @@ test('on a phone, long labels stay apart, and the changed setting comes into vie
   await field(page, 'timeout').evaluate((input) => input.nextElementSibling.click());
   await expect(field(page, 'timeout')).toBeInViewport({ ratio: 0.99 });
 });
+
+test('a change before the first action is not compared with a run that nobody saw', async ({ page }) => {
+  await openRun(page, 'nodes 8\nset loss 70%');
+  await page.keyboard.press(',');
+  await field(page, 'loss').click();
+  await page.keyboard.type('0\n');
+  await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
+  await press(page, 'Inject');
+  await expect(panel(page).locator('.new').first()).toHaveText(/\d/);
+  await expect(panel(page).locator('.old')).toHaveCount(0);
+});
+
+test('every group of radio buttons has a choice after a change of system', async ({ page }) => {
+  await openRun(page, RUMOR);
+  await page.keyboard.press(',');
+  await expect(row(page).getByRole('radio', { name: 'push', exact: true })).toBeChecked();
+  await page.getByRole('button', { name: /^Rumor mongering/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Anti-entropy/ })
+    .click();
+  await expect(row(page).getByRole('group', { name: 'Comparison method' })).toBeVisible();
+  await expect(row(page).locator('.segments:not(:has(:checked))')).toHaveCount(0);
+});

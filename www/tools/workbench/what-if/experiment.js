@@ -224,7 +224,10 @@ export class Experiment {
     if (this.#acts === this.#app.run.acts) return;
     const { change } = this;
     const isOverridden = !change || finalValue(this.#app.done.commands, change.name) !== undefined;
-    this.reset(isOverridden ? null : { ...change, skipped: [], script: null, follows: true, isSeen: false });
+    // A change before the first action only sets the run up: nobody has seen that action with the old value.
+    const isPreparation = !change?.isSeen && this.#acts.every(({ verb }) => verb === 'set');
+    const endsComparison = isOverridden || isPreparation;
+    this.reset(endsComparison ? null : { ...change, skipped: [], script: null, follows: true, isSeen: false });
   }
 
   /** Starts measuring the run on screen unless that is under way, and reveals the result when the replay reaches it. */

@@ -140,17 +140,6 @@ class WhatIf {
     return (change || accepted) && isIdleBeside ? replayTempo(this.#app, isAwaited ? resultAt : 0) : undefined;
   }
 
-  /**
-   * @param {string} name
-   * @param {string} value
-   */
-  async apply(name, value) {
-    const { change } = this.experiment;
-    await this.row.apply(name, value);
-    const isReplaying = change !== this.experiment.change && this.#app.run.acts.length > 0 && !this.#resultCaption;
-    if (isReplaying) this.#app.say(this.#replayCaption);
-  }
-
   /** A link that hides the settings still explains its failure, but offers no search. */
   #updateFinder() {
     const { session, view } = this.#app;
@@ -202,7 +191,7 @@ const rowActions = (whatIf) => ({
     },
   },
   closeWhatIf: { needs: 'picture', act: () => whatIf.show(false) },
-  trySetting: { needs: 'turn', can: () => whatIf.isAvailable, act: (_, name, value) => whatIf.apply(name, value) },
+  trySetting: { needs: 'turn', can: () => whatIf.isAvailable, act: (_, name, value) => whatIf.row.apply(name, value) },
   undoChange: {
     needs: 'turn',
     can: (app) => whatIf.experiment.change !== null && app.canGoBack,
