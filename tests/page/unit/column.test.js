@@ -106,6 +106,8 @@ test('the previous result is recalled only after a change of size, shape or seed
   const detection = { verbs: ['kill'], duration: 7.2e6 };
   assert.match(recalled({ ...first, seed: 2 }, detection, ['kill']), /^Previous run: 7\.2\ss$/);
   assert.equal(recalled({ ...first, seed: 2 }, detection, ['partition']), '');
+  assert.match(recalled(larger, detection, ['kill']), /^Previous run: 50 nodes took 7\.2\ss$/);
+  assert.equal(recalled(larger, detection, ['partition']), '');
 });
 
 test('colors are named and counted where nodes carry no word', () => {

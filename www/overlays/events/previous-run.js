@@ -62,7 +62,8 @@ export class PreviousRun {
       const isAlike = areSpreads || verbs.length === 0 || `${verbs}` === `${result.verbs}`;
       return isAlike ? words.title.previous(taken) : '';
     }
-    if (!areSpreads) return '';
+    const isRepeated = verbs.length > 0 && `${verbs}` === `${result.verbs}`;
+    if (!areSpreads && !(isRepeated && difference === 'size')) return '';
     if (difference === 'size') return words.how.previous(words.nodes(Number(setup.nodes)), taken);
     return words.title.previousShape(words.title.shapes[shapeOf(setup.topology)], taken);
   }
