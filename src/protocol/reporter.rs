@@ -7,7 +7,7 @@ use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, ReplyKind, Service,
     TradeOff, Version, common,
 };
-use crate::report::{Direction, ExchangeStep, LookupResult, Origin, Services, Status, StopRule};
+use crate::report::{Direction, ExchangeStep, LookupResult, Origin, Services, Status, StopRule, Unavailability};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -198,6 +198,11 @@ pub trait Reporter<P: Protocol> {
     /// Returns whether a running node accepts requests for the [`ranges`](Protocol::ranges) that it serves.
     fn accepts_clients(&self, node: &P::Node) -> bool {
         true
+    }
+
+    /// Returns why a running node refuses clients. `None` if it accepts them, or is only starting or rejoining.
+    fn unavailability(&self, node: &P::Node) -> Option<Unavailability> {
+        None
     }
 
     /// Returns a node's leader election state, or `None` if it takes no part in elections.

@@ -21,7 +21,7 @@ use crate::report::{
 };
 use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Reading,
-    ReplyKind, Row, Service, StopRule, TradeOff, Version,
+    ReplyKind, Row, Service, StopRule, TradeOff, Unavailability, Version,
 };
 use crate::settings::Settings;
 use crate::time::Duration;

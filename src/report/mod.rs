@@ -38,7 +38,7 @@ pub use progress::{Count, Progress, Wait};
 pub use rolling_restart::{RollingRestart, StormPreset};
 pub use schedule::{Schedule, Victims};
 pub(crate) use service::DEFAULT_KEY;
-pub use service::{ClientRequest, Clients, RequestLog, Service};
+pub use service::{ClientRequest, Clients, RequestLog, Service, Unavailability};
 pub use stop_rule::StopRule;
 pub(crate) use trade_off::common;
 pub use trade_off::{Cap, Impact, Role, TradeOff, Trend};

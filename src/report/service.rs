@@ -3,6 +3,7 @@
 use super::{Reason, Version, Wait};
 use crate::names::NodeId;
 use crate::time::{Duration, Instant};
+use serde::Serialize;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -19,6 +20,18 @@ pub enum Service {
     Down,
     /// Unavailable until an operator intervenes.
     Lost(Reason),
+}
+
+/// Why a running node refuses clients.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Unavailability {
+    /// In the node's view, some keys have no live master, and the node serves only while all have one.
+    Uncovered,
+    /// The node cannot reach a majority of the masters.
+    Minority,
 }
 
 /// The syntax of a store's client commands, such as `put 3 key lunch`.

@@ -1915,6 +1915,8 @@ export type Questions = {
   leaders: Array<NodeId>,
   /** A `[follower, leader]` pair for each running node that considers another node the leader. */
   followers: Array<[NodeId, NodeId]>,
+  /** The distinct reasons for which running nodes refuse clients. */
+  unavailability: Array<"uncovered" | "minority">,
   /** The services that the nodes run, if the protocol has any. */
   services: Services | null,
   /** The latest command's progress, if it is a service lookup at one node. */

@@ -13,7 +13,7 @@ use crate::observe::recorder::Recorder;
 use crate::observe::tracer::Tracer;
 use crate::protocol::{Alarm, Deed, MessageKind, Needs, NodeId, Note, Update, Wire};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Services};
+use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Services, Unavailability};
 use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind, StopRule};
 use crate::sim;
 use crate::sim::command::dropping::Target;
@@ -183,6 +183,8 @@ pub(crate) trait World: Cluster {
 
     fn keys(&self, node: NodeId) -> Vec<String>;
     fn services(&self) -> Option<Services>;
+    /// Returns the distinct reasons for which running nodes refuse clients.
+    fn unavailability(&self) -> Vec<Unavailability>;
     fn lookup_result(&self, node: NodeId) -> Option<LookupResult>;
     fn lookup_replies(&self) -> Vec<LookupResult>;
     /// Returns the Merkle tree that `node` would compare with `peer` to repair `key`.

@@ -10,7 +10,7 @@ use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
     Cap, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Progress, Reading, Reason, ReplyKind, Row,
-    Schedule, Service, TradeOff, common,
+    Schedule, Service, TradeOff, Unavailability, common,
 };
 use crate::time::Duration;
 
@@ -135,6 +135,10 @@ impl Reporter<Self> for Redis {
 
     fn accepts_clients(&self, node: &Node) -> bool {
         node.state.accepts
+    }
+
+    fn unavailability(&self, node: &Node) -> Option<Unavailability> {
+        node.state.fault().filter(|fault| self.config.full_coverage || *fault != Unavailability::Uncovered)
     }
 
     /// Returns whether the cluster can serve clients. A failover needs the votes of a majority of all masters,

@@ -2,6 +2,7 @@
 
 use super::{Ctx, Millis, Node, Redis, flags, table_entry};
 use crate::protocol::{NodeId, Note};
+use crate::report::Unavailability;
 
 /// How long a master waits after starting before it accepts clients, in case its slots have been reassigned.
 const WRITABLE_DELAY: Millis = 2_000;
@@ -31,19 +32,28 @@ impl State {
         Self { began: now, ..Self::default() }
     }
 
+    /// Returns what the node last found wrong with the cluster. A lost majority takes precedence.
+    pub(super) fn fault(&self) -> Option<Unavailability> {
+        // A process that has just started has not counted the masters yet.
+        if self.masters == 0 {
+            return None;
+        }
+        if self.reachable <= self.masters / 2 {
+            return Some(Unavailability::Minority);
+        }
+        (!self.covered).then_some(Unavailability::Uncovered)
+    }
+
     /// Returns the reason why the node rejects clients.
     pub fn why(&self) -> String {
-        let Self { masters, reachable, covered, .. } = *self;
-        // `masters` is 0 in a process that has just started and has not counted them yet.
-        if masters > 0 && reachable <= masters / 2 {
-            return format!("this node can reach only {reachable} of {masters} masters and needs a majority");
+        let Self { masters, reachable, .. } = *self;
+        match self.fault() {
+            Some(Unavailability::Minority) => {
+                format!("this node can reach only {reachable} of {masters} masters and needs a majority")
+            }
+            Some(Unavailability::Uncovered) => "some slots have no live master".into(),
+            None => "this node just rejoined and is waiting for configuration updates".into(),
         }
-        let why = if covered || masters == 0 {
-            "this node just rejoined and is waiting for configuration updates"
-        } else {
-            "some slots have no live master"
-        };
-        why.into()
     }
 }
 

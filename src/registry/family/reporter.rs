@@ -140,6 +140,10 @@ macro_rules! forward_reporter {
                 }
             }
 
+            fn unavailability(&self, node: &Node) -> Option<Unavailability> {
+                match self { $(Self::$name(one) => one.reporter().unavailability(own!(Node::$name, node)),)* }
+            }
+
             fn accepts_clients(&self, node: &Node) -> bool {
                 match self { $(Self::$name(one) => one.reporter().accepts_clients(own!(Node::$name, node)),)* }
             }

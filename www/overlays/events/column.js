@@ -1,6 +1,7 @@
 /** What stands below a question's count: its bars, and the story with the current line's steps. */
 import { comparisonsText } from '../../captions/exchange.js';
 import { lineWords } from '../../captions/story-lines.js';
+import { unavailabilityTexts } from '../../captions/unavailability.js';
 import { isSettled, timedFrom } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
 import { isCleared } from '../../stage/narrative.js';
@@ -99,6 +100,8 @@ export class Column {
    * @param {number} [otherRound] The length of the rounds that are on screen elsewhere.
    */
   currentText(caption, otherRound) {
+    const [unavailability] = unavailabilityTexts(this.#app.run.shown);
+    if (unavailability) return unavailability;
     const { question, summary } = this.#subject;
     const stop = this.stops[this.#current];
     if (!question || !stop) return this.#previousText;
@@ -223,6 +226,7 @@ export class Column {
   /** @param {number} textScale The user's text size, where 1 is the usual one. */
   render(textScale) {
     const previous = this.#previousText && html`<p class="note">${this.#previousText}</p>`;
-    return html`${this.#renderBars(textScale)}${this.renderStory()}${previous}`;
+    const reasons = unavailabilityTexts(this.#app.run.shown).map((text) => html`<p class="note status">${text}</p>`);
+    return html`${this.#renderBars(textScale)}${this.renderStory()}${reasons}${previous}`;
   }
 }

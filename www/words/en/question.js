@@ -505,6 +505,10 @@ export const question = {
   }),
   joined: 'joined',
   refusesClients: ['refuses', 'clients'],
+  unavailability: {
+    uncovered: 'Nodes stop serving if any shard has no master.',
+    minority: 'Nodes stop serving without a majority of masters.',
+  },
   leads: 'leads',
   follows: (/** @type {number} */ leader) => `follows ${leader}`,
   /** The face of a node that considers others dead: with their numbers, and with only how many they are. */

@@ -143,6 +143,7 @@ impl Timeline {
             replies,
             leaders,
             followers,
+            unavailability: world.unavailability(),
             services: world.services(),
             lookup: self.story.lookup(world),
             rolling: self.story.rolling(world),

@@ -10,7 +10,9 @@ use crate::observe::tracer::Tracer;
 use crate::observe::{Observer, Tally};
 use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Row, Services};
+use crate::report::{
+    Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Row, Services, Unavailability,
+};
 use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind, StopRule};
 use crate::sim::Simulation;
 use crate::sim::command::dropping::Target;
@@ -289,6 +291,23 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn keys(&self, node: NodeId) -> Vec<String> {
         self.protocol().reporter().keys(self.node(node))
+    }
+
+    fn unavailability(&self) -> Vec<Unavailability> {
+        let world: &dyn World = self;
+        // Only sharded clusters report a reason, so others are spared a scan in every frame.
+        if !world.has_shards() {
+            return Vec::new();
+        }
+        let reporter = self.protocol().reporter();
+        let running = world.nodes().filter(|node| world.is_running(*node));
+        let mut reasons = Vec::new();
+        for reason in running.filter_map(|node| reporter.unavailability(self.node(node))) {
+            if !reasons.contains(&reason) {
+                reasons.push(reason);
+            }
+        }
+        reasons
     }
 
     fn services(&self) -> Option<Services> {

@@ -13,7 +13,7 @@ pub use merge::{MergedWrite, MergedWrites};
 pub use operations::{Lookup, LookupMessage, RollingProgress};
 
 use crate::protocol::NodeId;
-use crate::report::{Reason, Services};
+use crate::report::{Reason, Services, Unavailability};
 use serde::Serialize;
 
 /// The cluster's progress after the latest actions. See the [module documentation](super) for the terms.
@@ -29,6 +29,9 @@ pub struct Questions {
     pub leaders: Vec<NodeId>,
     /// A `[follower, leader]` pair for each running node that considers another node the leader.
     pub followers: Vec<[NodeId; 2]>,
+    /// The distinct reasons for which running nodes refuse clients.
+    #[cfg_attr(test, ts(inline))]
+    pub unavailability: Vec<Unavailability>,
     /// The services that the nodes run, if the protocol has any.
     pub services: Option<Services>,
     /// The latest command's progress, if it is a service lookup at one node.
