@@ -307,7 +307,10 @@ impl Workshop {
         if let Some(reports) = self.engine.reports() {
             Reflect::set(&protocol, &"captions".into(), &to_js(&reports.captions())).expect("a protocol is an object");
         }
-        registry().find(entry.name).map_or(JsValue::NULL, |entry| with_details(protocol, entry))
+        match registry().find(entry.name) {
+            Ok(entry) => with_details(protocol, entry),
+            Err(_) => protocol,
+        }
     }
 
     /// Returns the network faults: each node's side of a partition, and the groups that cannot reach other groups.
