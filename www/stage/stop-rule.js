@@ -43,6 +43,7 @@ export function sendsLeft(scene, index) {
   const { frame, flights, kinds } = scene;
   let left = frame.rumor?.sends_left[index] ?? 0;
   if (left === 0 || !dotsIn(scene)) return 0;
+  if (!scene.run.transit) return left;
   // During a transit, the nodes keep their earlier state, but a dot goes as its message leaves.
   for (const [i, sender] of flights.from.entries()) {
     const isOwnRumor = sender === index + 1 && flights.tells[i] > 0 && kinds[flights.kind[i]].shape !== 'repair';
