@@ -90,6 +90,18 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await expect(page.locator('html')).toHaveAttribute('data-presenter');
 });
 
+test('on a wide screen, the results stand beside the nodes, and the count takes no strip below them', async ({
+  page,
+}) => {
+  await openRun(page, RUMOR);
+  await press(page, WHAT_IF);
+  await plus(page, 'fanout');
+  await expectResult(page, 'fanout 2', 'fanout 1');
+  await expect(page.locator('.below-strip')).toHaveCount(0);
+  const node = await page.locator('[data-node="3"]').boundingBox();
+  expect(node.x + node.width).toBeLessThan((await panel(page).boundingBox()).x);
+});
+
 test('two taps reach 6 nodes, fanout 3 and 30% loss on a phone @journey', async ({ browser, baseURL }) => {
   const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
   await openRun(page, 'nodes 4\nat 0s inject 1 pizza');

@@ -133,7 +133,7 @@ function roomIn({ run: { shown, acts }, view, session, beside, protocol, stage, 
   // Shards leave no room for the count in their middle.
   const hasShards = protocol.category === 'failover' && Boolean(protocol.ring);
   // What if's first view stands below the count, in place of the list.
-  const lendsColumn = modes.has('summary') && wantsColumn && !hasWorkbench && !isUpright;
+  const lendsColumn = modes.has('summary') && wantsColumn && !hasWorkbench && !isUpright();
   return {
     isFree,
     isKept,
