@@ -16,6 +16,7 @@ import { trackRequests } from '../tests/page/browser/workers.js';
  * @property {[number, number]} [drag] Two nodes. A drag from one to the other comes before the buttons.
  * @property {RegExp} until Ends the step, once it matches the caption, the status line or the current event.
  * @property {number} [frameMs] How long each frame is shown.
+ * @property {RegExp} [from] Nothing is recorded until this matches.
  */
 
 const BUILT_PAGE = new URL('../www/dist/gossip-workshop.html', import.meta.url).href;
@@ -28,6 +29,7 @@ const FRAME_MS = 80;
 const SLOW_FRAME_MS = 160;
 /** The time to read a caption. */
 const HOLD_MS = 1800;
+/** In one step, including those that are not recorded. */
 const MAX_FRAMES = 400;
 const COLORS = 63;
 /** The palette comes from the held frames, and from one in this many of the others. */
@@ -38,12 +40,12 @@ const TITLE = /\d\snodes/;
 /** @type {Record<string, Step[]>} */
 const ANIMATIONS = {
   opening: [
-    { buttons: [], until: /./ },
-    { buttons: [/^Inject/], until: /Now click node 3 to kill it/ },
+    // A viewer that does not play the animation shows its first frame, which should have gossip.
+    { buttons: [/^Inject/], from: /2 of 4 know/, until: /Now click node 3 to kill it/, frameMs: SLOW_FRAME_MS },
     { buttons: [/^Node 3,/], until: /Node 3 is dead/ },
     { buttons: [/^Inject/], until: /Now click node 3 to restart it/ },
     { buttons: [/^Node 3,/], until: /Node 3 still says pizza/ },
-    { buttons: [/^Anti-entropy/], until: /took the higher version/, frameMs: SLOW_FRAME_MS },
+    { buttons: [/^Anti-entropy/], until: /took the higher version/ },
     // The comparison's card takes longer to read than a caption.
     { buttons: [], until: /took the higher version/ },
   ],
@@ -69,6 +71,7 @@ async function record(page, steps) {
     await page.clock.runFor(STEP_MS);
     while (await page.evaluate('pendingRequests().length')) await setTimeout(10);
   };
+  const shows = async (/** @type {RegExp} */ pattern) => (await texts.allTextContents()).some((text) => pattern.test(text));
   const capture = async (/** @type {number} */ delay) => {
     await advance();
     const { data } = PNG.sync.read(await page.screenshot({ animations: 'disabled' }));
@@ -83,7 +86,7 @@ async function record(page, steps) {
     .first()
     .waitFor();
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
-  for (const { drag, buttons, until, frameMs = FRAME_MS } of steps) {
+  for (const { drag, buttons, until, from = /./, frameMs = FRAME_MS } of steps) {
     if (drag) {
       await node(drag[0]).dragTo(node(drag[1]));
       await advance();
@@ -93,9 +96,12 @@ async function record(page, steps) {
       await advance();
     }
     await page.mouse.move(0, SIZE.height / 2);
-    while (!(await texts.allTextContents()).some((text) => until.test(text))) {
-      if (frames.length > MAX_FRAMES) throw new Error(`The text ${until} never appeared.`);
-      await capture(frameMs);
+    let isRecording = false;
+    for (let frame = 0; !(await shows(until)); frame += 1) {
+      if (frame > MAX_FRAMES) throw new Error(`The text ${until} never appeared.`);
+      isRecording ||= await shows(from);
+      if (isRecording) await capture(frameMs);
+      else await advance();
     }
     await capture(HOLD_MS);
   }
