@@ -86,6 +86,7 @@ test('a belief outlasts a heal and a restart, until it changes', async () => {
   const camps = [...Array(3).fill('4–6 are dead'), ...Array(3).fill('1–3 are dead')];
   assert.deepEqual(facesOf(await at(59.9, split)), camps);
   assert.deepEqual(facesOf(await at(60, split)), camps);
+  assert.deepEqual(facesOf(await at(90, `${split.replace('serf', 'swim')}; at 90s join 1`)), camps);
   assert.doesNotMatch(facesOf(await at(300, split)).join(), /dead/);
   assert.equal(facesOf(await at(30, 'swim; nodes 6; at 1s kill 3; at 30s restart 3'))[0], '3 is dead');
   assert.ok(facesOf(await at(4, 'swim; nodes 6; at 1s partition 1-3 | 4-6; at 4s heal')).includes('suspects'));

@@ -40,7 +40,9 @@ export class EarlierFigure {
       this.#earlier = undefined;
     }
     if (this.#latest && this.#latest.variant !== figure.variant) this.#earlier = this.#latest;
-    if (isComplete(run.shown)) this.#latest = { ...figure, curve: view.queueCurve };
+    // After a jump in time, the curve is missing until it has been read again.
+    const knownCurve = this.#latest?.variant === figure.variant ? this.#latest.curve : undefined;
+    if (isComplete(run.shown)) this.#latest = { ...figure, curve: view.queueCurve ?? knownCurve };
     return this.#earlier?.variant === figure.variant ? undefined : this.#earlier;
   }
 }

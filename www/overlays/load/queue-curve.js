@@ -42,8 +42,10 @@ export class QueueCurveReader {
 
   async read() {
     const { run, view, client } = this.#app;
-    const period = periodOf({ frame: run.shown, view });
-    if (!period || !view.countsAside) return;
+    const shown = { frame: run.shown, view };
+    const period = periodOf(shown);
+    // Even out of sight, a rolling restart's curve must be whole for the comparison with the next run.
+    if (!period || !(view.countsAside || rollingIn(shown))) return;
     const { origin, since, until } = period;
     const second = Math.floor(until / SECOND_US);
     if (this.curve && this.#latest?.second === second) return;

@@ -116,8 +116,9 @@ function timerOf({ view, frame, clock }, spec) {
  */
 function heartbeatText({ heartbeat, timer }, now) {
   if (heartbeat !== null) return words.steps.lastHeartbeat(heartbeat);
-  if (timer.id !== SILENCE || timer.length === null) return undefined;
-  const left = Math.max(0, timer.end - now);
+  const left = timer.end - now;
+  // An overdue timer no longer tells when it began.
+  if (timer.id !== SILENCE || timer.length === null || left <= 0) return undefined;
   return words.steps.silentFor(durationText(timer.length - left));
 }
 

@@ -147,8 +147,9 @@ function isInward({ x, y, middle }, node, box) {
  * @returns {PlacedCard | undefined} Undefined if every place would cover a node or other text.
  */
 export function placeCard(context, scene, exchange) {
+  const merge = scene.frame.questions?.questions[0]?.merge;
   // A lesson's step has its own cards for versions.
-  const card = cardOf(exchange, scene.view.since === null, Boolean(scene.question?.merge?.keeps_all));
+  const card = cardOf(exchange, scene.view.since === null, Boolean(merge?.keeps_all));
   if (!card) return undefined;
   const widest = (/** @type {string[]} */ texts) => Math.max(0, ...texts.map((text) => measure(context, text, 700, 1)));
   const chip = widest(card.rows.map(({ value }) => value)) + 2 * CHIP.padding;

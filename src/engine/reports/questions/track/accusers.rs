@@ -19,7 +19,7 @@ const MAX_NODES_WITH_NAMES: u32 = 60;
 pub(super) fn mistakes(raised: &Raised, world: &dyn World) -> Vec<Mistakes> {
     let peers = match (&raised.topic, raised.action) {
         _ if world.settings().nodes > MAX_NODES_WITH_NAMES => return Vec::new(),
-        (Topic::Members, QuestionAction::Heal) => world.nodes().collect(),
+        (Topic::Members, QuestionAction::Heal | QuestionAction::Join) => world.nodes().collect(),
         (Topic::Back(nodes), QuestionAction::Restart | QuestionAction::Resume) => nodes.clone(),
         _ => return Vec::new(),
     };
