@@ -16,6 +16,7 @@ import { how } from './de/how.js';
 import { load, loadActions } from './de/load.js';
 import { serviceActions, services } from './de/services.js';
 import { steps } from './de/steps.js';
+import { stopRule } from './de/stop-rule.js';
 import { storyLines } from './de/story.js';
 import { question } from './de/question.js';
 import { replay, replayActions } from './de/replay.js';
@@ -31,7 +32,7 @@ import { sequence, traceActions, traceEngine, why } from './de/trace.js';
 import { whatIf, whatIfActions } from './de/what-if.js';
 import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
-import { badges, eventList, landmarks, marks } from './de/stage.js';
+import { badges, eventList, landmarks, marks, overview } from './de/stage.js';
 import { stepper } from './de/stepper.js';
 import localEngine, { localEngineActions } from './de/local-engine.js';
 
@@ -80,6 +81,7 @@ export default {
 
   title,
   replay,
+  stopRule,
 
   actions: {
     ...traceActions,
@@ -142,6 +144,7 @@ export default {
     share: ['Teilen', 'Link, QR-Code, Dateien'],
     larger: ['Größere Schrift', 'größere Schrift'],
     smaller: ['Kleinere Schrift', 'kleinere Schrift'],
+    shortcuts: ['Einzeltasten-Kürzel', 'Kürzel aus Buchstaben, Ziffern und Satzzeichen ein- oder ausschalten'],
     repairLesson: ['Warum das geht', 'die Lektion über den Neustart nach einem Absturz öffnen'],
     fifty: ['50 Knoten', 'ein Update an 50 Knoten verteilen'],
     thousands: ['10.000 Knoten', 'ein Update an 10.000 Knoten verteilen'],
@@ -161,16 +164,35 @@ export default {
     nothingYet: () => 'Ein Knoten erfährt vom Essen. Wie erfahren es die anderen?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
       dead.length === 1 ? `Nur ${named(dead)} wusste es, und er ist tot.` : `Kein Lebender sagt noch ${quote(value)}.`,
+    deadBeforeNews: (/** @type {readonly number[]} */ dead) => `${named(dead)} ${by(dead, 'ist', 'sind')} tot. Drück jetzt auf Eingeben.`,
+    gave: (/** @type {number} */ node, /** @type {string} */ value, /** @type {number} */ version) =>
+      `Knoten ${node} bekam ${quote(value)} als Version\u00a0${count(version)}.`,
+    paused: (/** @type {readonly number[]} */ missed) =>
+      `${named(missed)} ${by(missed, 'ist angehalten und hört', 'sind angehalten und hören')} nichts.`,
     notYet: (/** @type {number} */ node) => `Knoten ${node} hat es noch nicht gehört.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
       `${named(dead)} ${by(dead, 'ist', 'sind')} tot. Hört es Knoten ${missed} trotzdem?`,
-    changeIt: (/** @type {readonly number[]} */ dead) => `${named(dead)} ${by(dead, 'ist', 'sind')} tot. Jetzt gibt es etwas anderes.`,
+    willHear: (/** @type {number} */ missed) => `Hört es Knoten ${missed}?`,
+    whoStillSays: (/** @type {string} */ old) => `Wer sagt noch ${quote(old)}?`,
+    isBack: (/** @type {readonly number[]} */ back) =>
+      `${named(back)} ${by(back, 'ist', 'sind')} zurück. Erreicht ${by(back, 'ihn', 'sie')} noch eine Sendung?`,
+    restartOrWait: (/** @type {number} */ node) => `Starte Knoten ${node} jetzt neu oder warte, bis keiner mehr sendet.`,
+    caughtUp: (/** @type {readonly number[]} */ back, /** @type {string} */ value) =>
+      `${named(back)} ${by(back, 'hat', 'haben')} aufgeholt: ${upper(quote(value))} wurde noch verbreitet.`,
+    silenced: (/** @type {readonly number[]} */ holders, /** @type {string} */ value) =>
+      `${named(holders)} ${by(holders, 'hat', 'haben')} ${quote(value)} noch, ${by(holders, 'schweigt', 'schweigen')} aber seit dem Absturz.`,
+    ranOut: (/** @type {readonly number[]} */ missed) =>
+      `Alle Sendungen sind verbraucht; ${named(missed)} ${by(missed, 'ging', 'gingen')} leer aus.`,
+    changeIt: (/** @type {readonly number[]} */ dead) =>
+      `${named(dead)} ${by(dead, 'ist tot, keiner weiß es', 'sind tot')}. Ändere das Essen.`,
     alone: (/** @type {number} */ node) => `Nur Knoten ${node} lebt noch. Ein Klick startet einen anderen neu.`,
     onlyTheDead: (/** @type {readonly number[]} */ dead) => `Nur ${named(dead)} ${by(dead, 'hat', 'haben')} es nicht gehört.`,
     restartIt: (/** @type {number} */ node) => `Keiner sagt es mehr weiter. Klick auf Knoten ${node}: Neustart.`,
     willCompare: (/** @type {readonly number[]} */ missed) => `${named(missed)} ${by(missed, 'hat', 'haben')} es nicht gehört. Der Abgleich kommt noch.`,
+    hasOlderVersion: (/** @type {readonly number[]} */ missed) => `${named(missed)} fehlt die neueste Version, und keiner sendet mehr.`,
+    lacks: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) => `${named(missed)} fehlt ${quote(value)}, und keiner sendet mehr.`,
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
-      `${named(missed)} ${by(missed, 'sagt', 'sagen')} noch ${old}, und niemand berichtigt ${by(missed, 'ihn', 'sie')}.`,
+      `${named(missed)} ${by(missed, 'sagt', 'sagen')} noch ${quote(old)}, und keiner sendet mehr.`,
     cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
       `${named(missed)} ${by(missed, 'ist abgetrennt und erfährt', 'sind abgetrennt und erfahren')} nichts von ${quote(value)}.`,
     partitioned: () => 'Das Netz ist geteilt. Ändere jetzt das Essen.',
@@ -180,6 +202,7 @@ export default {
     hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `Knoten ${node} zeigt Knoten ${other}, was er hat. Knoten ${other} hat etwas Neueres.`,
     differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} gleichen sich ab und finden einen Unterschied.`,
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} haben sich abgeglichen. Knoten ${node} übernimmt den neueren Wert.`,
+    tookHigher: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${named(pair)} gleichen ab: ${node} übernimmt die höhere Version.`,
     merged: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen und die Merge-Regel angewendet.`,
     bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen. Jeder übernimmt, was ihm fehlte.`,
     noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen: kein Unterschied.`,
@@ -218,6 +241,9 @@ export default {
   eventList,
   marks,
   landmarks,
+  overview,
+  dialogOpened: (/** @type {string} */ name, /** @type {string} */ button) =>
+    button ? `Dialog ${name}. Schaltfläche ${button}.` : `Dialog ${name}.`,
   card,
 
   did: {
@@ -362,6 +388,7 @@ export default {
     up: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} von ${count(all)} laufen`,
     nothing: 'noch nichts eingegeben',
     down: (/** @type {number} */ number) => `${count(number)} ausgefallen`,
+    outOf: (/** @type {string} */ part, /** @type {number} */ all) => `${part} von ${nodes(all)}`,
     absent: (/** @type {number} */ number) => `${count(number)} nicht beigetreten`,
     found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} von ${count(down)} ausgefallenen ${found === 1 ? 'gilt' : 'gelten'} nirgends mehr als aktiv`,
     suspected: (/** @type {number} */ number) => `${count(number)} fälschlich verdächtigt`,

@@ -16,6 +16,7 @@ export const card = {
   hidePath: 'Weg ausblenden',
   inject: 'Hier eingeben',
   injectTwo: 'Zwei verschiedene Updates eingeben',
+  remove: { counter: '1 abziehen', 'or-set': 'Menge leeren', tombstones: 'Eigenen Wert löschen' },
   item: 'Wert',
   cutOff: 'Abtrennen',
   cutOffTogether: 'Gemeinsam abtrennen',

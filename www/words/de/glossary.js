@@ -287,7 +287,7 @@ export default {
     master: {
       term: 'Master',
       definition:
-        'In Redis der Knoten, der für einen Teil der Schlüssel Schreibzugriffe annimmt. Repliken kopieren sie.',
+        'Der Knoten, dessen Daten andere kopieren: der zentrale Server oder in Redis der Besitzer eines Shards.',
       forms: 'Master, Masters, Mastern',
     },
     shard: {
@@ -313,7 +313,8 @@ export default {
     },
     rollout: {
       term: 'Rollout',
-      definition: 'Die Knoten starten nacheinander neu, meist um eine neue Version zu installieren.',
+      definition:
+        'Ein Rolling Restart: Die Knoten starten nacheinander neu, meist um eine neue Version zu installieren.',
       forms: 'Rollout, Rollouts',
     },
     garbageCollection: {

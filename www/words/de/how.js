@@ -5,6 +5,7 @@ const { count } = numbersIn('de-DE');
 
 export const how = {
   round: 'Runde',
+  roundsSince: 'Runden seit dem Update',
   bars: 'Knoten, die das Update nach jeder Runde haben',
   /** @type {(round: number, nodes: number) => string} */
   bar: (round, nodes) => `Runde ${count(round)}: ${count(nodes)} Knoten`,
@@ -13,11 +14,13 @@ export const how = {
   errorBar: (round, error) => `Runde ${count(round)}: größter Fehler ${error}`,
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
-    `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} beim Verbreiten, ${count(news)} mit Neuem`,
+    sent === 1
+      ? 'Die erste Nachricht brachte Neues'
+      : `${count(news)} der ersten ${count(sent)} Nachrichten ${news === 1 ? 'brachte' : 'brachten'} Neues`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} Knoten informiert`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} beim Verbreiten`,
+  allMessages: (sent) => `nach ${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'}`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `bisher ${count(news)} ${news === 1 ? 'Nachricht' : 'Nachrichten'} mit Neuem`,
   /** @type {(nodes: string, rounds: string) => string} */

@@ -3,6 +3,8 @@ import { numbersIn } from '../numbers.js';
 
 const { count, decimal, plural } = numbersIn('de-DE');
 
+const MAX_RANGES = 4;
+
 /** @param {number} nodes */
 const victims = (nodes) =>
   nodes === 0
@@ -26,6 +28,8 @@ export const load = {
   queues: {
     longest: (time) => `Längste Schlange: ${time}`,
     deadlineAt: (time) => `Frist für Acks: ${time}`,
+    chart: 'Knoten mit zu späten Acks durch Stau',
+    peak: (pace, nodes) => `${pace}: bis zu ${count(nodes)}`,
     bar: 'Schlange',
     tooLong: (late, all, time) => `${count(late)} von ${count(all)} Schlangen zu lang, bis ${time}`,
   },
@@ -50,6 +54,10 @@ export const load = {
     menu: {
       title: 'Rolling Restart',
       here: 'In diesem Cluster',
+      scope(nodes, ranges) {
+        const which = ranges.length > MAX_RANGES ? `${count(nodes)} Knoten` : `Knoten ${ranges.join(', ')}`;
+        return `Startet ${which} neu. Sollen es andere sein, wähle sie vorher aus.`;
+      },
       storm: 'Ein Gossip-Sturm',
       start: 'Sturm auslösen',
       preset: (nodes, kilobytes) =>

@@ -82,6 +82,11 @@ export default {
     'Das Redis-Modell wurde korrigiert: Ein Knoten pingt keinen Knoten mehr an, dessen Adresse er verloren hat.',
   'The Consul model was corrected: an agent that has left no longer rejoins from its snapshot.':
     'Das Consul-Modell wurde korrigiert: Ein ausgetretener Agent tritt nicht mehr über seinen Snapshot wieder bei.',
+  'The Consul model was corrected: each lookup now gets its own reply, or fails if its server stays silent.':
+    'Das Consul-Modell wurde korrigiert: Jede Suche erhält jetzt ihre eigene Antwort oder scheitert, wenn ihr Server schweigt.',
+  'The Consul model was corrected: an agent now refuses to force out a member that it does not know.':
+    'Das Consul-Modell wurde korrigiert: Ein Agent weigert sich jetzt, ein ihm unbekanntes Mitglied für gegangen zu erklären.',
+  "No node found with name '#'": 'Kein Knoten namens „#“ gefunden',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',

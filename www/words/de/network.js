@@ -25,6 +25,8 @@ export const link = {
   stillSee: 'sehen noch alle',
 };
 
+const percent = (/** @type {number} */ share) => `${share < 0.01 ? '<1' : count(Math.round(100 * share))}\u00a0%`;
+
 /** @type {import('../fallback.js').Translation<typeof import('../en/network.js').newcomer>} */
 export const newcomer = {
   added: (node) => `Du hast Knoten ${node} hinzugefügt.`,
@@ -37,9 +39,10 @@ export const newcomer = {
   hasStopped: (node) => `Knoten ${node} läuft nicht mehr.`,
   contactIsDown: (contact) => `Sein Kontakt, Knoten ${contact}, läuft nicht.`,
   noSlots: 'Slots muss ihm erst ein Admin zuweisen.',
-  awaitsRing: 'Er hat noch keinen Teil des Rings.',
+  awaitsRing: 'Sein Beitritt zum Ring läuft noch.',
   blockedBy: (node) => `Der Ring ändert sich erst, wenn Knoten ${node} zurück ist.`,
-  serves: (share) => `Er bedient jetzt ${share < 0.01 ? 'unter 1' : count(Math.round(100 * share))}\u00a0% des Rings.`,
+  serves: (share) => `Er bedient jetzt ${percent(share)} des Rings.`,
+  share: (share) => [`${percent(share)} des`, 'Rings'],
   notAdded: 'Kein Knoten kam dazu: Es fehlte ein aktiver Kontakt.',
 };
 

@@ -43,6 +43,7 @@ export const program = {
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,
   notSaved: 'Nicht gespeichert: Der Browserspeicher ist nicht verfügbar. Lade dein Programm herunter.',
+  mayExpire: 'Safari kann Gespeichertes nach einer Woche löschen. Lade eine Kopie herunter.',
   fromLink: 'Aus einem Link',
   versions: 'Versionen',
   ownProgram: 'Dein aktuelles Programm',

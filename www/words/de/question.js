@@ -3,7 +3,7 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
-import { mergedWrites } from './merge.js';
+import { counterTotal, mergedWrites } from './merge.js';
 import { link, newcomer, shape } from './network.js';
 
 /** @import { MergedWrites } from '../../engine/generated.js' */
@@ -60,8 +60,7 @@ const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'node
 /** @param {ActionQuestion & { isRenewal?: boolean }} question */
 function update({ merge, value, isRenewal }) {
   if (merge) return mergedWrites(merge, false);
-  if (isRenewal) return 'die Erneuerung';
-  if (value === null) return 'das Update';
+  if (isRenewal || value === null) return 'das Update';
   return /[^A-Z]/.test(value) ? quote(value) : `Update ${value}`;
 }
 /** @param {MergedWrites} merge */
@@ -102,17 +101,15 @@ export const question = {
         return `Wann ${q.noun === 'nodes' ? 'haben alle' : `hat ${nounOf(q).every}`} ${update(q)}?`;
       },
       counts(q, yes) {
-        const pronoun = 'isRenewal' in q ? 'sie' : 'es';
-        if (q.doubt > 0) return [`${counted(q)}${has(yes)} ${update(q)} bestätigt`, `${has(yes)} ${pronoun} bestätigt`];
+        if (q.doubt > 0) return [`${counted(q)}${has(yes)} ${update(q)} bestätigt`, `${has(yes)} es bestätigt`];
         if (isRemoval(q)) return [`${has(yes)} es gelöscht`];
         if (isWord(q)) return [`${by(yes, 'sagt', 'sagen')} ${quote(q.value)}`];
-        const brief = q.merge ? mergedWrites(q.merge, true) : pronoun;
+        const brief = q.merge ? mergedWrites(q.merge, true) : 'es';
         return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}${has(yes)} ${brief}`];
       },
       answer(q) {
         if (isRemoval(q)) return `${all(q, 'hat', 'haben')} es gelöscht.`;
-        const total = q.merge?.total ?? null;
-        if (total !== null) return `${all(q, 'hat', 'haben')} die Summe ${count(total)}.`;
+        if (q.merge && q.merge.total !== null) return `${all(q, 'hat', 'haben')} ${counterTotal(q.merge)}.`;
         return isWord(q) ? `${all(q, 'sagt', 'sagen')} ${quote(q.value)}.` : `${all(q, 'hat', 'haben')} ${update(q)}.`;
       },
       faces: [],
@@ -442,6 +439,7 @@ export const question = {
     stuck: 'Stillstand',
     incomplete: 'Unvollständig',
     soFar: 'bisher',
+    untilAccepted: 'bis das Schreiben gelang',
     untilAction: 'bis du eingreifst',
     reads: { fresh: 'Lesen: aktuell', stale: 'Lesen: veraltet', failed: 'Lesen: gescheitert' },
     instant: 'ohne Wartezeit',
@@ -477,10 +475,15 @@ export const question = {
   subjects: { restart: 'ist zurück', resume: 'ist zurück', join: 'tritt bei', leave: 'geht' },
   joined: 'ist dabei',
   refusesClients: ['weist', 'Clients ab'],
+  unavailability: {
+    uncovered: 'Hat ein Shard keinen Master, ruht der Betrieb.',
+    minority: 'Ohne Mehrheit der Master ruht der Betrieb.',
+  },
   leads: 'führt',
   follows: (leader) => `folgt ${leader}`,
   verdictOn: (ids, nodes) => [`${ids} ${by(nodes, 'ist', 'sind')}`, 'tot'],
   verdictOnMany: (nodes) => [`${count(nodes)} Knoten`, 'tot'],
+  mistaken: 'halten Lebende für tot',
   checking: 'prüft',
   notYet: 'noch nicht',
   pending: 'offen',

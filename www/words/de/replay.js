@@ -17,6 +17,7 @@ export const replay = {
   undone: (action) => `Zurückgenommen: ${action}.`,
   verbs: {
     inject: 'Eingabe an',
+    remove: 'Löschen an',
     kill: 'Ausschalten von',
     restart: 'Neustart von',
     partition: 'Partition',
@@ -35,6 +36,7 @@ export const replay = {
     'block-udp': 'UDP-Sperre',
   },
   restore: 'Verbinden von',
+  updateService: 'Dienst-Update an',
   switchBranch: 'Zweigwechsel',
   newRun: 'neuer Lauf',
   speed: (factor) => `Abspieltempo: ${factor}×.`,

@@ -278,4 +278,6 @@ export default {
   'This run has no report “#”. Choose one of: #.': 'Dieser Lauf hat keinen Bericht „#“. Zur Wahl stehen: #.',
   'Only this datacenter’s servers store it. Other nodes must ask.':
     'Nur die Server des Rechenzentrums speichern das. Andere fragen.',
+  Sent: 'Gesendet',
+  'Nodes whose queue makes acks late': 'Knoten mit zu späten Acks durch Stau',
 };

@@ -11,7 +11,7 @@ const MAX_LISTED = 4;
 const named = (ids) => (ids.length > MAX_LISTED ? `${count(ids.length)} Knoten` : `Knoten ${list(ids)}`);
 
 export const serviceActions = {
-  register: ['Eintragen', 'den Katalogeintrag für den Dienst eines Clients erneuern'],
+  register: ['Eintragen', 'den Katalogeintrag für den Dienst eines Clients aktualisieren'],
   lookUp: ['Suchen', 'einen Server fragen, wo ein Dienst läuft'],
 };
 
@@ -22,8 +22,8 @@ export const services = {
   unnamed: 'ein Dienst',
   runs: (service) => `hat ${service}`,
   invitation: 'Die Server wissen, was wo läuft. Probier Eintragen, Ausschalten und Suchen.',
-  renewed: (service, node) => `Knoten ${node} erneuert seinen Eintrag für ${service}.`,
-  renewedLine: (service, node) => `${service} an ${node} erneuert`,
+  renewed: (service, node) => `Knoten ${node} aktualisiert seinen Eintrag für ${service}.`,
+  renewedLine: (service, node) => `${service} an ${node} aktualisiert`,
   lookupLine: (service, node) => `${service} an ${node} gesucht`,
   request: (service) => `wo ist ${service}?`,
   on(ids) {

@@ -32,6 +32,9 @@ export default {
     severalFiles: (/** @type {string} */ names) =>
       `Es lässt sich nur eine Datei auf einmal öffnen. Wähle eine davon: ${names}.`,
     triedAsGraph: 'Die Datei ist kein Szenario und wurde daher als Kantenliste gelesen.',
+    graphOrConfiguration: (/** @type {string} */ name) => `Ist „${name}“ eine Konfiguration oder eine Kantenliste?`,
+    asConfiguration: 'In „Mein Cluster“ öffnen',
+    asGraph: 'Als Kantenliste öffnen',
     longFile: (/** @type {string} */ name) => `„${name}“ ist zu groß für einen Lauf.`,
     shape: 'Bedienung einschränken',
     show: 'Öffnen als',

@@ -26,6 +26,8 @@ export const marks = {
   holdRival: (/** @type {string} */ value) => `sagen ${value}`,
   stopped: 'sendet\nnicht mehr',
   otherMessage: 'andere Nachricht',
+  pull: 'was Neues?',
+  pushPull: (/** @type {string} */ value) => `${value} + was Neues?`,
   exchange: {
     contents: {
       state: 'was ich habe',
@@ -46,6 +48,7 @@ export const marks = {
     merged: 'vereint',
     countsOf: (/** @type {number[]} */ nodes) => `Stände der Knoten ${nodes.join(' + ')}`,
     differ: 'ungleich',
+    versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${version}: ${value}`,
     verdictOn: (/** @type {string} */ value, /** @type {string} */ verdict) => `${value} ist ${verdict}`,
     more: (/** @type {number} */ n) => `und ${count(n)} weitere`,
     with: (/** @type {number} */ node) => `Abgleich mit Knoten ${node}`,
@@ -181,4 +184,14 @@ export const landmarks = {
   deck: 'Aktionen',
   onward: 'Wie weiter',
   twin: 'Zweite Bühne',
+};
+
+/** Only screen readers present these. */
+export const overview = {
+  introduction:
+    'Diese Seite simuliert einen Cluster, dessen Knoten Gossip austauschen. Die Hauptüberschrift sagt, was gerade passiert; danach folgt die Statuszeile. ' +
+    'Jeder Knoten ist eine Schaltfläche: Die Eingabetaste schaltet ihn aus oder startet ihn neu, Tab führt zu seinen weiteren Aktionen. ' +
+    'Im Fokusmodus wechseln die Pfeiltasten zwischen den Knoten, und das Fragezeichen zeigt alle Tastenkürzel.',
+  cluster: 'Cluster',
+  actions: 'Aktionen',
 };

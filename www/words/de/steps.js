@@ -79,6 +79,10 @@ const tellers = {
     entry: `Knoten ${s.node}: φ ist zu hoch`,
     caption: `Ohne Heartbeats von Knoten ${s.peer} steigt φ bei Knoten ${s.node} zur Schwelle.`,
   }),
+  'own-verdict': () => ({
+    entry: 'Jeder Knoten entscheidet selbst',
+    caption: 'Keiner gibt das Urteil weiter. Jeder wartet auf seinen Timer.',
+  }),
   'connection-closed': (s) => ({
     entry: `Knoten ${s.node} verlor Kontakt zu Knoten ${s.peer}`,
     caption: `Die Verbindung zu Knoten ${s.peer} endet; Knoten ${s.node} ${verdict(s)}.`,
@@ -261,6 +265,7 @@ export const steps = {
       repaired: 'Anti-Entropie',
     },
     isHere: (node) => `${node} ist da`,
+    ringWith: (node) => `neuer Ring, mit ${node}`,
     heartbeatOf: (node, counter) => `Heartbeat #${counter} von ${node}`,
     earlierWrite: 'früherer Schreibzugriff',
     oldNews: (node) => `alter Stand von ${node}`,
@@ -273,7 +278,9 @@ export const steps = {
     },
   },
   longWait: 'Der Rest dauert länger.',
-  due: 'bei der nächsten Prüfung',
+  due: 'bei nächster Prüfung fällig',
   isSilent: (node) => `${node} schweigt`,
+  lastHeartbeat: (counter) => (counter > 0 ? `letzter Heartbeat: #${counter}` : 'noch kein Heartbeat'),
+  silentFor: (time) => `${time} ohne Heartbeat`,
   kept: 'Gespeichertes ist noch da.',
 };

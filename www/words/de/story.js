@@ -1,6 +1,6 @@
 /** Free play: the story of a run, with one line for each action or consequence. */
 import { numbersIn } from '../numbers.js';
-import { mergedWrites } from './merge.js';
+import { counterTotal, mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 
@@ -53,8 +53,10 @@ function held(facts) {
   const { value, writes, isRemoval, merge } = facts;
   if (merge) {
     const isAgreed = merge.total !== null && facts.yes === facts.total;
-    if (isAgreed) return `${who(facts)} ${have(facts)} die Summe ${merge.total}`;
-    return `${who(facts)} ${have(facts)} ${mergedWrites(merge, false)}`;
+    if (isAgreed) return `${who(facts)} ${have(facts)} ${counterTotal(merge)}`;
+    // A node that lacks this write may show the same word from another one.
+    const isBrief = merge.count === 1 && facts.yes < facts.total;
+    return `${who(facts)} ${have(facts)} ${mergedWrites(merge, isBrief)}`;
   }
   if (isRemoval) return `${who(facts)} ${have(facts)} ${value || 'es'} gelöscht`;
   if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} den eigenen Teil von ${count(writes)} Änderungen`;
@@ -181,6 +183,7 @@ export const storyLines = {
     'timed-out': 'Zeit abgelaufen',
     unaffected: 'keine Änderung',
   },
+  unaffected: { leader: 'der Leader war nicht betroffen', service: 'die Master waren nicht betroffen' },
   takeover({ node, replaced, role }) {
     if (role === 'leader') return `Knoten ${node} ${node === replaced ? 'wiedergewählt' : 'gewählt'}`;
     return replaced ? `Knoten ${node} ersetzt ${replaced}` : `Knoten ${node} übernimmt`;

@@ -20,6 +20,8 @@ export default {
     untitled: 'Lektion ohne Titel',
     editor: 'Lektion bearbeiten',
     stored: 'Änderungen bleiben in diesem Browser unter Lektionen gespeichert.',
+    mayExpire:
+      'Safari kann Gespeichertes nach einer Woche löschen. Mit „Als Markdown speichern“ behältst du eine Kopie.',
     unsaved: 'Der Browser konnte nicht speichern. Sichere eine Datei oder einen Link.',
     name: 'Titel',
     step: (/** @type {number} */ step) => `Schritt ${step}`,

@@ -29,6 +29,8 @@ export const title = {
   phrases: { 'stop never': 'hört nie auf', 'clock timers': 'Timer' },
   more: (settings) => `${settings} weitere`,
   ignoresTopology: (system) => `${system} ignoriert die Topologie: Jeder Knoten erreicht jeden.`,
+  nowRounds: 'Alle senden jetzt zugleich, in synchronen Runden ohne Latenz. So lassen sich Runden leicht zählen.',
+  nowTimers: 'Jeder Knoten sendet jetzt im eigenen Takt, und Nachrichten brauchen Zeit.',
   thisSystem: 'Dieses System',
   previous: (result) => `Voriger Lauf: ${result}`,
   previousShape: (shape, rounds) => `Voriger Lauf (${shape}): ${rounds}`,

@@ -53,10 +53,10 @@ export const whatIf = {
 
   measures: {
     'spread-time': {
-      label: 'Zeit, bis alle erreicht sind',
+      label: 'Zeit vom Schreiben bis zum letzten Knoten',
       less: 'das Update erreicht alle früher',
       more: 'das Update erreicht alle später',
-      same: 'das Update braucht etwa gleich lang',
+      same: 'der letzte Knoten hört es etwa zur selben Zeit',
       never: 'das Update erreicht nie alle',
       notWithin: (time) => `das Update erreicht in ${time} nicht alle`,
     },
@@ -64,7 +64,7 @@ export const whatIf = {
       label: 'Zeit bis zur letzten Zustellung',
       less: 'die Ausbreitung endet früher',
       more: 'die Ausbreitung dauert länger',
-      same: 'die Ausbreitung dauert etwa gleich lang',
+      same: 'die letzte Zustellung erfolgt etwa zur selben Zeit',
       never: 'die Ausbreitung endet nie',
       notWithin: (time) => `die Ausbreitung endet nicht binnen ${time}`,
     },
@@ -90,7 +90,7 @@ export const whatIf = {
       same: 'der Fehler ist etwa gleich',
     },
     'detection-time': {
-      label: 'Zeit, bis der Absturz erkannt ist',
+      label: 'Zeit, bis alle den Absturz erkennen',
       less: 'der Absturz wird früher erkannt',
       more: 'der Absturz wird später erkannt',
       same: 'die Erkennung dauert etwa gleich lang',
@@ -171,6 +171,7 @@ export const whatIf = {
       more: 'der Cluster sendet mehr Nachrichten pro Sekunde',
       same: 'die Nachrichtenrate ist etwa gleich',
     },
+    'messages-per-node': { label: 'Nachrichten pro Knoten und Sekunde' },
     bytes: {
       label: 'Bytes pro Sekunde',
       less: 'der Cluster sendet weniger Bytes pro Sekunde',

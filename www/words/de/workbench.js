@@ -106,7 +106,10 @@ export default {
         'ein Knoten sendet',
         'Bytes, die ein Knoten pro simulierter Sekunde verschickt, im Schnitt der letzten Runde.',
       ],
-      again: ['schon gehört', 'Anteil der Nachrichten mit einem Update, deren Empfänger es schon hatte.'],
+      again: [
+        'schon gehört',
+        'Anteil der Nachrichten mit einem Update, deren Empfänger es schon hatte. Bei synchronen Runden zählen alle Kopien als neu, die ein Knoten in der Runde des ersten Empfangs erhält.',
+      ],
       lost: ['unterwegs verloren', 'Nachrichten, die nie ankamen: verloren, oder das Ziel war tot oder abgeschnitten.'],
       messages: ['Nachrichten verschickt', 'Alle Nachrichten bisher.'],
       missing: ['wissen es nicht', 'Aktive Knoten, denen das neueste Update fehlt.'],
@@ -301,6 +304,8 @@ export default {
 
   compare: {
     leftOnly: (/** @type {string} */ reason) => `Nur links ausgeführt. ${reason}`,
+    skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
+      `Das rechte System überspringt, was es nicht unterstützt: „${command}“${more > 0 ? ` und ${plural(more, { one: '# weiteren Befehl', other: '# weitere Befehle' })}` : ''}.`,
     same: 'gleiche Einstellungen',
     nodes: (/** @type {number} */ nodes) => `${count(nodes)} Knoten`,
     seed: (/** @type {string} */ seed) => `Seed ${seed}`,

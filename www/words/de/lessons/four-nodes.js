@@ -16,7 +16,7 @@ export default {
       'In Runde 3 sendet Knoten 3 an 4. Alle sind sich einig: Der Cluster ist konvergiert.',
     ],
     write: [
-      'Planänderung: Knoten 3 schreibt „{sushi}“, mit höherer Versionsnummer.',
+      'Planänderung: Knoten 3 schreibt „{sushi}“. Der Simulator vergibt Version 2.',
       'Knoten 3 schrieb „{sushi}“ und sendet es an Knoten 2. Die höhere Version gewinnt.',
     ],
     end: [
@@ -37,6 +37,9 @@ export default {
   takeaway: 'Zufällige Nachrichten erreichen alle, ohne Koordinator.',
   teacher:
     'Kein Knoten weiß, wer das Update schon hat. Frag, wie Knoten 1 von der Konvergenz erfährt: gar nicht. Per ' +
-    'Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen Zustand.',
+    'Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen Zustand. ' +
+    'Die Versionen vergibt ein Zähler im Simulator, als nummerierte ein einziger Client seine Updates; ein ' +
+    'angehaltener Knoten erhält die Nummer erst beim Fortsetzen. Knoten teilen keinen solchen Zähler, daher ' +
+    'brauchen unabhängige Schreiber eine Merge-Regel.',
   next: 'Drück auf Ausschalten, dann auf Eingeben. Einigen sich die drei anderen Knoten trotzdem?',
 };
