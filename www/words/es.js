@@ -16,6 +16,7 @@ import { how } from './es/how.js';
 import { load, loadActions } from './es/load.js';
 import { serviceActions, services } from './es/services.js';
 import { steps } from './es/steps.js';
+import { stopRule } from './es/stop-rule.js';
 import { storyLines } from './es/story.js';
 import { question } from './es/question.js';
 import { replay, replayActions } from './es/replay.js';
@@ -31,7 +32,7 @@ import { sequence, traceActions, traceEngine, why } from './es/trace.js';
 import { whatIf, whatIfActions } from './es/what-if.js';
 import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
-import { badges, eventList, landmarks, marks } from './es/stage.js';
+import { badges, eventList, landmarks, marks, overview } from './es/stage.js';
 import { stepper } from './es/stepper.js';
 import localEngine, { localEngineActions } from './es/local-engine.js';
 
@@ -82,6 +83,7 @@ export default {
 
   title,
   replay,
+  stopRule,
 
   actions: {
     ...traceActions,
@@ -144,6 +146,7 @@ export default {
     share: ['Compartir', 'enlace, código QR, archivos'],
     larger: ['Letra más grande', 'letra más grande'],
     smaller: ['Letra más pequeña', 'letra más pequeña'],
+    shortcuts: ['Atajos de una tecla', 'activar o desactivar los atajos de letras, cifras y signos'],
     repairLesson: ['Por qué funciona', 'abrir la lección sobre la recuperación tras una caída'],
     fifty: ['50 nodos', 'propagar una actualización a 50 nodos'],
     thousands: ['10 000 nodos', 'propagar una actualización a 10 000 nodos'],
@@ -163,16 +166,38 @@ export default {
     nothingYet: () => 'Un nodo oye qué hay de comer. ¿Cómo se enteran los demás?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
       dead.length === 1 ? `Solo ${named(dead)} lo sabía, y está muerto.` : `Ningún nodo vivo dice ya ${quote(value)}.`,
+    deadBeforeNews: (/** @type {readonly number[]} */ dead) =>
+      `${upper(named(dead))} ${by(dead, 'está muerto', 'están muertos')}. Ahora pulsa Contar.`,
+    gave: (/** @type {number} */ node, /** @type {string} */ value, /** @type {number} */ version) =>
+      `Diste ${quote(value)} al nodo ${node}, como versión\u00a0${count(version)}.`,
+    paused: (/** @type {readonly number[]} */ missed) =>
+      `${upper(named(missed))} ${by(missed, 'está en pausa y no oye', 'están en pausa y no oyen')} nada.`,
     notYet: (/** @type {number} */ node) => `El nodo ${node} aún no lo ha oído.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
       `${upper(named(dead))} ${by(dead, 'está muerto', 'están muertos')}. ¿Se entera aún el nodo ${missed}?`,
-    changeIt: (/** @type {readonly number[]} */ dead) => `${upper(named(dead))} ${by(dead, 'está muerto', 'están muertos')}. Ahora hay otra comida.`,
+    willHear: (/** @type {number} */ missed) => `¿Se enterará el ${missed}?`,
+    whoStillSays: (/** @type {string} */ old) => `¿Quién dice aún ${quote(old)}?`,
+    isBack: (/** @type {readonly number[]} */ back) =>
+      `${upper(named(back))} ${by(back, 'ha vuelto. ¿Le', 'han vuelto. ¿Les')} llegará un envío a tiempo?`,
+    restartOrWait: (/** @type {number} */ node) => `Enciende ya el nodo ${node} o espera a que se agoten los envíos.`,
+    caughtUp: (/** @type {readonly number[]} */ back, /** @type {string} */ value) =>
+      `${upper(named(back))} ya ${by(back, 'está', 'están')} al día: el resto aún difundía ${quote(value)}.`,
+    silenced: (/** @type {readonly number[]} */ holders, /** @type {string} */ value) =>
+      `${upper(named(holders))} ${by(holders, 'guardó', 'guardaron')} ${quote(value)}, pero al caer ${by(holders, 'dejó', 'dejaron')} de difundir.`,
+    ranOut: (/** @type {readonly number[]} */ missed) =>
+      joined(`Los envíos se agotaron sin llegar a ${missed.length > 2 ? 'los otros ' : ''}${named(missed)}.`),
+    changeIt: (/** @type {readonly number[]} */ dead) =>
+      `${upper(named(dead))} ${by(dead, 'murió y nadie lo sabe', 'están muertos')}. Cambia la comida.`,
     alone: (/** @type {number} */ node) => `Solo vive el nodo ${node}. Haz clic en otro para encenderlo.`,
     onlyTheDead: (/** @type {readonly number[]} */ dead) => `Solo ${named(dead)} no ${by(dead, 'lo ha', 'lo han')} oído.`,
     restartIt: (/** @type {number} */ node) => `Ya nadie lo cuenta. Haz clic en el nodo ${node} para encenderlo.`,
     willCompare: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} no lo ${by(missed, 'ha', 'han')} oído, pero ${by(missed, 'comparará', 'compararán')} con otro.`,
+    hasOlderVersion: (/** @type {readonly number[]} */ missed) =>
+      `${upper(named(missed))} no ${by(missed, 'tiene', 'tienen')} la última versión, y no quedan envíos.`,
+    lacks: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
+      `${upper(named(missed))} no ${by(missed, 'tiene', 'tienen')} ${quote(value)}, y ya no quedan envíos.`,
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
-      `${upper(named(missed))} aún ${by(missed, 'dice', 'dicen')} ${old}, y nadie ${by(missed, 'lo', 'los')} corrige.`,
+      `${upper(named(missed))} aún ${by(missed, 'dice', 'dicen')} ${quote(old)}, y ya no quedan envíos.`,
     cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
       `${upper(named(missed))} ${by(missed, 'está aislado y no puede', 'están aislados y no pueden')} oír «${value}».`,
     partitioned: () => 'La red está dividida. Ahora cambia la comida.',
@@ -182,6 +207,7 @@ export default {
     hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `El nodo ${node} muestra al nodo ${other} lo que tiene. El nodo ${other} tiene algo más reciente.`,
     differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} comparan sus datos, y difieren.`,
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} han comparado. El nodo ${node} toma el valor más reciente.`,
+    tookHigher: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} han comparado. El ${node} toma la versión mayor.`,
     merged: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado y aplicado la regla de fusión.`,
     bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado. Cada uno toma lo que le faltaba.`,
     noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado: ninguna diferencia.`,
@@ -220,6 +246,8 @@ export default {
   eventList,
   marks,
   landmarks,
+  overview,
+  dialogOpened: (/** @type {string} */ name, /** @type {string} */ button) => button ? `Diálogo ${name}. Botón ${button}.` : `Diálogo ${name}.`,
   card,
 
   did: {
@@ -363,7 +391,8 @@ export default {
     know: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} de ${count(all)} lo saben`,
     up: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} de ${count(all)} en marcha`,
     nothing: 'nada contado todavía',
-    down: (/** @type {number} */ number) => `${count(number)} caídos`,
+    down: (/** @type {number} */ number) => plural(number, { one: '# caído', other: '# caídos' }),
+    outOf: (/** @type {string} */ part, /** @type {number} */ all) => `${part} de ${nodes(all)}`,
     absent: (/** @type {number} */ number) => `${count(number)} sin unirse`,
     found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} de ${count(down)} ${down === 1 ? 'caído' : 'caídos'} que ya nadie da por ${found === 1 ? 'activo' : 'activos'}`,
     suspected: (/** @type {number} */ number) => `${count(number)} bajo falsa sospecha`,

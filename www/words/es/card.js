@@ -16,6 +16,7 @@ export const card = {
   hidePath: 'Ocultar la ruta',
   inject: 'Contar aquí',
   injectTwo: 'Contar dos cosas distintas',
+  remove: { counter: 'Restar 1', 'or-set': 'Vaciar el conjunto', tombstones: 'Borrar su valor' },
   item: 'Valor',
   cutOff: 'Aislar',
   cutOffTogether: 'Aislar juntos',

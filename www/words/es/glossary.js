@@ -280,7 +280,7 @@ export default {
     },
     master: {
       term: 'maestro',
-      definition: 'En Redis, el nodo que acepta las escrituras de una parte de las claves. Sus réplicas las copian.',
+      definition: 'El nodo cuyos datos copian otros: el servidor central o, en Redis, el dueño de parte de las claves.',
       forms: 'maestro, maestros',
     },
     shard: {
@@ -306,7 +306,7 @@ export default {
     },
     rollout: {
       term: 'despliegue',
-      definition: 'Reiniciar los nodos uno tras otro, normalmente para instalar una versión nueva.',
+      definition: 'Un reinicio escalonado: un nodo tras otro, normalmente para instalar una versión nueva.',
       forms: 'despliegue, despliegues',
     },
     garbageCollection: {

@@ -5,6 +5,7 @@ const { count } = numbersIn('es-ES');
 
 export const how = {
   round: 'ronda',
+  roundsSince: 'rondas desde la escritura',
   bars: 'Nodos que tienen la actualización tras cada ronda',
   /** @type {(round: number, nodes: number) => string} */
   bar: (round, nodes) => `Ronda ${count(round)}: ${count(nodes)} ${nodes === 1 ? 'nodo' : 'nodos'}`,
@@ -13,11 +14,13 @@ export const how = {
   errorBar: (round, error) => `Ronda ${count(round)}: mayor error ${error}`,
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
-    `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} en la difusión, ${count(news)} con novedades`,
+    sent === 1
+      ? 'El primer mensaje trajo novedades'
+      : `Novedades en ${count(news)} de los primeros ${count(sent)} mensajes`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} ${news === 1 ? 'nodo informado' : 'nodos informados'}`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} en la difusión`,
+  allMessages: (sent) => `tras ${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'}`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'mensaje' : 'mensajes'} con novedades hasta ahora`,
   /** @type {(nodes: string, rounds: string) => string} */

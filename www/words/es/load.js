@@ -3,6 +3,8 @@ import { numbersIn } from '../numbers.js';
 
 const { count, decimal, plural } = numbersIn('es-ES');
 
+const MAX_RANGES = 4;
+
 /** @param {number} nodes */
 const victims = (nodes) =>
   nodes === 0
@@ -26,6 +28,8 @@ export const load = {
   queues: {
     longest: (time) => `Cola más larga: ${time}`,
     deadlineAt: (time) => `plazo del ack: ${time}`,
+    chart: 'Nodos con acks tardíos por su cola',
+    peak: (pace, nodes) => `${pace}: hasta ${count(nodes)}`,
     bar: 'cola',
     tooLong: (late, all, time) => `${count(late)} de ${count(all)} colas saturadas, hasta ${time}`,
   },
@@ -48,6 +52,11 @@ export const load = {
     menu: {
       title: 'Reinicio escalonado',
       here: 'En este clúster',
+      scope(nodes, ranges) {
+        const listed = `${nodes === 1 ? 'el nodo' : 'los nodos'} ${ranges.join(', ')}`;
+        const which = ranges.length > MAX_RANGES ? `${count(nodes)} nodos` : listed;
+        return `Reinicia ${which}. Para reiniciar otros, selecciónalos antes.`;
+      },
       storm: 'Una tormenta de gossip',
       start: 'Crear tormenta',
       preset: (nodes, kilobytes) =>

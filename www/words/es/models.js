@@ -82,6 +82,11 @@ export default {
     'Se corrigió el modelo de Redis: un nodo ya no envía pings a otro cuya dirección ha perdido.',
   'The Consul model was corrected: an agent that has left no longer rejoins from its snapshot.':
     'Se corrigió el modelo de Consul: un agente que ha salido ya no se reincorpora a partir de su instantánea.',
+  'The Consul model was corrected: each lookup now gets its own reply, or fails if its server stays silent.':
+    'Se corrigió el modelo de Consul: cada búsqueda recibe ahora su propia respuesta, o falla si su servidor no contesta.',
+  'The Consul model was corrected: an agent now refuses to force out a member that it does not know.':
+    'Se corrigió el modelo de Consul: un agente ahora se niega a expulsar a un miembro que no conoce.',
+  "No node found with name '#'": 'No se encontró ningún nodo llamado «#»',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',

@@ -25,6 +25,8 @@ export const link = {
   stillSee: 'aún ven a todos',
 };
 
+const percent = (/** @type {number} */ share) => `${share < 0.01 ? '<1' : count(Math.round(100 * share))}\u00a0%`;
+
 /** @type {import('../fallback.js').Translation<typeof import('../en/network.js').newcomer>} */
 export const newcomer = {
   added: (node) => `Has añadido el nodo ${node}.`,
@@ -37,10 +39,11 @@ export const newcomer = {
   hasStopped: (node) => `El nodo ${node} se ha detenido.`,
   contactIsDown: (contact) => `Su contacto, el nodo ${contact}, está caído.`,
   noSlots: 'No tendrá slots hasta que se los asignen.',
-  awaitsRing: 'Aún no tiene parte del anillo.',
+  awaitsRing: 'Aún se está uniendo al anillo.',
   blockedBy: (node) => `El anillo no cambiará hasta que vuelva el nodo ${node}.`,
   serves: (share) =>
     `Ya atiende ${share < 0.01 ? 'menos del 1' : `el ${count(Math.round(100 * share))}`}\u00a0% del anillo.`,
+  share: (share) => [`${percent(share)} del`, 'anillo'],
   notAdded: 'No se añadió el nodo: no tenía un contacto activo.',
 };
 

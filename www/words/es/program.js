@@ -43,6 +43,7 @@ export const program = {
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,
   notSaved: 'Sin guardar: el almacenamiento del navegador no está disponible. Descarga tu programa.',
+  mayExpire: 'Safari puede borrar lo guardado tras una semana. Descarga una copia.',
   fromLink: 'De un enlace',
   versions: 'Versiones',
   ownProgram: 'Tu programa actual',

@@ -3,7 +3,7 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
-import { mergedWrites } from './merge.js';
+import { counterTotal, mergedWrites } from './merge.js';
 import { link, newcomer, shape } from './network.js';
 
 /** @import { MergedWrites } from '../../engine/generated.js' */
@@ -72,8 +72,7 @@ const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'node
 /** @param {ActionQuestion & { isRenewal?: boolean }} question */
 function update({ merge, value, isRenewal }) {
   if (merge) return mergedWrites(merge, false);
-  if (isRenewal) return 'la renovación';
-  if (value === null) return 'la actualización';
+  if (isRenewal || value === null) return 'la actualización';
   return /[^A-Z]/.test(value) ? quote(value) : `la actualización ${value}`;
 }
 /** @param {MergedWrites} merge */
@@ -124,8 +123,7 @@ export const question = {
       },
       answer(q) {
         if (isRemoval(q)) return `${all(q, 'lo ha', 'lo han')} borrado.`;
-        const total = q.merge?.total ?? null;
-        if (total !== null) return `${all(q, 'tiene', 'tienen')} un total de ${count(total)}.`;
+        if (q.merge && q.merge.total !== null) return `${all(q, 'tiene', 'tienen')} ${counterTotal(q.merge)}.`;
         return isWord(q) ? `${all(q, 'dice', 'dicen')} ${quote(q.value)}.` : `${all(q, ...holdVerbs(q))} ${update(q)}.`;
       },
       faces: [],
@@ -450,6 +448,7 @@ export const question = {
     stuck: 'Atascado',
     incomplete: 'Incompleto',
     soFar: 'por ahora',
+    untilAccepted: 'hasta aceptarse la escritura',
     untilAction: 'hasta que actúes',
     reads: { fresh: 'lectura al día', stale: 'lectura obsoleta', failed: 'lectura fallida' },
     instant: 'sin espera',
@@ -487,10 +486,15 @@ export const question = {
   subjects: { restart: 'ha vuelto', resume: 'ha vuelto', join: 'entra', leave: 'sale' },
   joined: 'ha entrado',
   refusesClients: ['rechaza', 'clientes'],
+  unavailability: {
+    uncovered: 'Si un shard no tiene maestro, no hay servicio.',
+    minority: 'Sin mayoría de maestros, no hay servicio.',
+  },
   leads: 'lidera',
   follows: (leader) => `sigue a ${leader}`,
   verdictOn: (ids, nodes) => [ids, by(nodes, 'muerto', 'muertos')],
   verdictOnMany: (nodes) => [`${count(nodes)} nodos`, 'muertos'],
+  mistaken: 'dan por muerto a un vivo',
   checking: 'verifica',
   notYet: 'aún no',
   pending: 'pendiente',

@@ -17,6 +17,7 @@ export const replay = {
   undone: (action) => `Se ha deshecho: ${action}.`,
   verbs: {
     inject: 'contar algo en',
+    remove: 'borrar en',
     kill: 'apagar',
     restart: 'encender',
     partition: 'dividir',
@@ -35,6 +36,7 @@ export const replay = {
     'block-udp': 'bloquear UDP',
   },
   restore: 'restablecer',
+  updateService: 'actualizar el servicio en',
   switchBranch: 'cambiar de rama',
   newRun: 'nueva ejecución',
   speed: (factor) => `Velocidad de reproducción: ${factor}×.`,

@@ -277,4 +277,6 @@ export default {
   'This run has no report “#”. Choose one of: #.': 'Esta ejecución no tiene el informe «#». Elige entre: #.',
   'Only this datacenter’s servers store it. Other nodes must ask.':
     'Solo lo guardan los servidores del centro. Los demás preguntan.',
+  Sent: 'Enviados',
+  'Nodes whose queue makes acks late': 'Nodos con acks tardíos por su cola',
 };

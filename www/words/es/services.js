@@ -12,7 +12,7 @@ const named = (ids) =>
   ids.length > MAX_LISTED ? `${count(ids.length)} nodos` : `${ids.length === 1 ? 'el nodo' : 'los nodos'} ${list(ids)}`;
 
 export const serviceActions = {
-  register: ['Registrar', 'renovar el registro del servicio de un cliente'],
+  register: ['Registrar', 'actualizar el registro del servicio de un cliente'],
   lookUp: ['Buscar', 'preguntar a un servidor dónde corre un servicio'],
 };
 
@@ -23,8 +23,8 @@ export const services = {
   unnamed: 'un servicio',
   runs: (service) => `tiene ${service}`,
   invitation: 'Los servidores saben qué corre dónde. Prueba Registrar, Apagar y Buscar.',
-  renewed: (service, node) => `El nodo ${node} renueva su registro de ${service}.`,
-  renewedLine: (service, node) => `Se renovó ${service} en ${node}`,
+  renewed: (service, node) => `El nodo ${node} actualiza su registro de ${service}.`,
+  renewedLine: (service, node) => `Se actualizó ${service} en ${node}`,
   lookupLine: (service, node) => `Se buscó ${service} en ${node}`,
   request: (service) => `¿dónde está ${service}?`,
   on(ids) {

@@ -32,6 +32,9 @@ export default {
     severalFiles: (/** @type {string} */ names) =>
       `Solo se puede abrir un archivo a la vez. Elige uno de estos: ${names}.`,
     triedAsGraph: 'El archivo no es un escenario, así que se leyó como lista de aristas.',
+    graphOrConfiguration: (/** @type {string} */ name) => `¿«${name}» es una configuración o una lista de aristas?`,
+    asConfiguration: 'Abrir en Mi clúster',
+    asGraph: 'Abrir como lista de aristas',
     longFile: (/** @type {string} */ name) => `«${name}» es demasiado grande para una ejecución.`,
     shape: 'Limitar los controles',
     show: 'Abrir como',

@@ -26,6 +26,8 @@ export const marks = {
   holdRival: (/** @type {string} */ value) => `dicen ${value}`,
   stopped: 'ya no\ndifunde',
   otherMessage: 'otro mensaje',
+  pull: '¿algo nuevo?',
+  pushPull: (/** @type {string} */ value) => `${value} + ¿algo nuevo?`,
   exchange: {
     contents: {
       state: 'lo que tengo',
@@ -46,6 +48,7 @@ export const marks = {
     merged: 'fusionado',
     countsOf: (/** @type {number[]} */ nodes) => `cuentas de nodos ${nodes.join(' + ')}`,
     differ: 'difieren',
+    versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${version}: ${value}`,
     verdictOn: (/** @type {string} */ value, /** @type {string} */ verdict) => `${value} es ${verdict}`,
     more: (/** @type {number} */ n) => `y ${count(n)} más`,
     with: (/** @type {number} */ node) => `compara con el nodo ${node}`,
@@ -180,4 +183,14 @@ export const landmarks = {
   deck: 'Acciones',
   onward: 'Siguientes pasos',
   twin: 'Segundo escenario',
+};
+
+/** Only screen readers present these. */
+export const overview = {
+  introduction:
+    'Esta página simula un clúster de nodos que se comunican por gossip. El encabezado principal dice qué ocurre, y le sigue la línea de estado. ' +
+    'Cada nodo es un botón: Intro lo apaga o lo enciende, y Tab lleva a sus otras acciones. ' +
+    'En el modo foco, las flechas pasan de un nodo a otro, y el signo de interrogación muestra todos los atajos.',
+  cluster: 'Clúster',
+  actions: 'Acciones',
 };

@@ -82,6 +82,10 @@ const tellers = {
     entry: `El nodo ${s.node} vio φ demasiado alto`,
     caption: `Sin latidos del nodo ${s.peer}, φ sube hasta el umbral en el nodo ${s.node}.`,
   }),
+  'own-verdict': () => ({
+    entry: 'Cada nodo decide por su cuenta',
+    caption: 'Nadie difunde el veredicto. Cada nodo espera a su temporizador.',
+  }),
   'connection-closed': (s) => ({
     entry: `El nodo ${s.node} perdió contacto con el ${s.peer}`,
     caption: `Se cierra la conexión del nodo ${s.peer}, y el ${s.node} ${verdict(s)}.`,
@@ -265,6 +269,7 @@ export const steps = {
       repaired: 'antientropía',
     },
     isHere: (node) => `${node} está aquí`,
+    ringWith: (node) => `nuevo anillo, con ${node}`,
     heartbeatOf: (node, counter) => `latido #${counter} de ${node}`,
     earlierWrite: 'escritura anterior',
     oldNews: (node) => `dato viejo de ${node}`,
@@ -277,7 +282,9 @@ export const steps = {
     },
   },
   longWait: 'El resto tarda más.',
-  due: 'en la próxima revisión',
+  due: 'vence en la próxima revisión',
   isSilent: (node) => `${node} calla`,
+  lastHeartbeat: (counter) => (counter > 0 ? `último latido: #${counter}` : 'aún sin latidos'),
+  silentFor: (time) => `${time} sin latidos`,
   kept: 'Lo guardado se conserva.',
 };

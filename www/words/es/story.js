@@ -1,6 +1,6 @@
 /** Free play: the story of a run, with one line for each action or consequence. */
 import { numbersIn } from '../numbers.js';
-import { mergedWrites } from './merge.js';
+import { counterTotal, mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 
@@ -62,9 +62,11 @@ function held(facts) {
   const { value, writes, isRemoval, merge } = facts;
   if (merge) {
     const isAgreed = merge.total !== null && facts.yes === facts.total;
-    if (isAgreed) return `${who(facts)} ${have(facts)} un total de ${merge.total}`;
+    if (isAgreed) return `${who(facts)} ${have(facts)} ${counterTotal(merge)}`;
+    // A node that lacks this write may show the same word from another one.
+    const isBrief = merge.count === 1 && facts.yes < facts.total;
     const hold = merge.keeps_all ? have : verb('conoce', 'conocía');
-    return `${who(facts)} ${hold(facts)} ${mergedWrites(merge, false)}`;
+    return `${who(facts)} ${hold(facts)} ${mergedWrites(merge, isBrief)}`;
   }
   if (isRemoval) return `${who(facts)} ${verb('ha', 'había')(facts)} borrado ${value || 'el valor'}`;
   if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} su parte de ${count(writes)} escrituras`;
@@ -195,6 +197,7 @@ export const storyLines = {
     'timed-out': 'plazo agotado',
     unaffected: 'sin cambios',
   },
+  unaffected: { leader: 'no afectó al líder', service: 'no afectó a los maestros' },
   takeover({ node, replaced, role }) {
     if (role === 'leader') return `nodo ${node} ${node === replaced ? 'reelegido' : 'elegido'}`;
     return replaced ? `el nodo ${node} sustituye al ${replaced}` : `el nodo ${node} toma el relevo`;

@@ -20,6 +20,7 @@ export default {
     untitled: 'Lección sin título',
     editor: 'Editar la lección',
     stored: 'Los cambios se guardan en este navegador, en Lecciones.',
+    mayExpire: 'Safari puede borrar lo guardado tras una semana. Usa Guardar como Markdown para tener una copia.',
     unsaved: 'El navegador no ha podido guardar los cambios. Guarda un archivo o un enlace.',
     name: 'Título',
     step: (/** @type {number} */ step) => `Paso ${step}`,

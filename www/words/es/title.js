@@ -32,6 +32,8 @@ export const title = {
   phrases: { 'stop never': 'nunca se detiene', 'clock timers': 'temporizadores' },
   more: (settings) => `${settings} más`,
   ignoresTopology: (system) => `${system} ignora la topología: cada nodo puede hablar con cualquier otro.`,
+  nowRounds: 'Ahora todos envían a la vez, en rondas síncronas sin latencia, para que sea fácil contarlas.',
+  nowTimers: 'Ahora cada nodo envía con su propio temporizador, y los mensajes tardan en llegar.',
   thisSystem: 'Este sistema',
   previous: (result) => `Ejecución anterior: ${result}`,
   previousShape: (shape, rounds) => `Ejecución anterior (${shape}): ${rounds}`,

@@ -60,10 +60,10 @@ export const whatIf = {
 
   measures: {
     'spread-time': {
-      label: 'Tiempo hasta llegar a todos',
+      label: 'Tiempo de la escritura al último nodo',
       less: 'la actualización llega antes a todos',
       more: 'la actualización llega más tarde a todos',
-      same: 'la actualización tarda casi lo mismo',
+      same: 'el último nodo se entera casi al mismo tiempo',
       never: 'la actualización nunca llega a todos',
       notWithin: (time) => `la actualización no llega a todos en ${time}`,
     },
@@ -71,7 +71,7 @@ export const whatIf = {
       label: 'Tiempo hasta la última entrega',
       less: 'la difusión acaba antes',
       more: 'la difusión tarda más',
-      same: 'la difusión tarda casi lo mismo',
+      same: 'la última entrega llega casi al mismo tiempo',
       never: 'la difusión nunca acaba',
       notWithin: (time) => `la difusión no acaba en ${time}`,
     },
@@ -97,7 +97,7 @@ export const whatIf = {
       same: 'el error es casi igual',
     },
     'detection-time': {
-      label: 'Tiempo hasta detectar la caída',
+      label: 'Tiempo hasta que todos detectan la caída',
       less: 'la caída se detecta antes',
       more: 'la caída se detecta más tarde',
       same: 'la detección tarda casi lo mismo',
@@ -178,6 +178,7 @@ export const whatIf = {
       more: 'el clúster envía más mensajes por segundo',
       same: 'la tasa de mensajes es casi igual',
     },
+    'messages-per-node': { label: 'Mensajes por nodo y segundo' },
     bytes: {
       label: 'Bytes por segundo',
       less: 'el clúster envía menos bytes por segundo',

@@ -102,7 +102,10 @@ export default {
   costs: {
     each: /** @type {Record<string, [string, string]>} */ ({
       sends: ['envía un nodo', 'Bytes que envía un nodo por segundo simulado, de media en la última ronda.'],
-      again: ['ya lo habían oído', 'De los mensajes con una actualización, la parte cuyo receptor ya la tenía.'],
+      again: [
+        'ya lo habían oído',
+        'De los mensajes con una actualización, la parte cuyo receptor ya la tenía. Con rondas síncronas, todas las copias de la ronda en que un nodo se entera cuentan como novedad.',
+      ],
       lost: ['perdidos por el camino', 'Mensajes que no llegaron: se perdieron, o su destino estaba muerto o aislado.'],
       messages: ['mensajes enviados', 'Todos los mensajes hasta ahora.'],
       missing: ['no lo han oído', 'Nodos vivos sin la última actualización.'],
@@ -294,6 +297,8 @@ export default {
 
   compare: {
     leftOnly: (/** @type {string} */ reason) => `Solo se aplicó a la izquierda. ${reason}`,
+    skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
+      `El sistema de la derecha no admite «${command}»${more > 0 ? ` ni ${count(more)} más, así que los omite` : ', así que lo omite'}.`,
     same: 'mismos ajustes',
     nodes: (/** @type {number} */ nodes) => `${count(nodes)} ${nodes === 1 ? 'nodo' : 'nodos'}`,
     seed: (/** @type {string} */ seed) => `semilla ${seed}`,

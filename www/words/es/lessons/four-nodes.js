@@ -16,7 +16,7 @@ export default {
       'En la ronda 3, el nodo 3 avisa al 4. Todos coinciden: el clúster ha convergido.',
     ],
     write: [
-      'Cambio de menú: el nodo 3 escribe «{sushi}», con un número de versión mayor.',
+      'Cambio de menú: el nodo 3 escribe «{sushi}» y el simulador le asigna la versión 2.',
       'El nodo 3 escribió «{sushi}» y avisa al 2. Gana el número de versión mayor.',
     ],
     end: [
@@ -38,6 +38,8 @@ export default {
   teacher:
     'Ningún nodo registra quién tiene la actualización. Pregunta cómo sabe el nodo 1 que el clúster ha convergido: ' +
     'nunca lo sabe. Haz clic derecho en un nodo para ver su estado. Pide a alguien que haga de nodo usando solo ' +
-    'ese estado.',
+    'ese estado. Las versiones salen de un contador del simulador, como si un solo cliente numerara sus escrituras; ' +
+    'la de un nodo en pausa se numera al reanudarlo. Los nodos no comparten tal contador, así que los escritores ' +
+    'independientes necesitan una regla de fusión.',
   next: 'Pulsa Apagar y luego Contar. ¿Siguen convergiendo los otros tres nodos?',
 };
