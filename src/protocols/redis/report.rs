@@ -138,6 +138,10 @@ impl Reporter<Self> for Redis {
     }
 
     fn unavailability(&self, node: &Node) -> Option<Unavailability> {
+        // A node that has accepted clients from the start has never counted the masters within its reach.
+        if self.accepts_clients(node) {
+            return None;
+        }
         node.state.fault().filter(|fault| self.config.full_coverage || *fault != Unavailability::Uncovered)
     }
 

@@ -19,6 +19,12 @@ const CASES = {
   'set require-full-coverage false; at 1s partition 1,4 | 2,3,5,6': minority,
 };
 
+test('no reason is given while every running node accepts clients', async () => {
+  // Nobody suspects the master before the node timeout of 15 s.
+  const { frame } = await at(10, 'redis; nodes 6; at 1s kill 1');
+  assert.deepEqual(unavailabilityTexts(frame), []);
+});
+
 test('Redis says why running nodes refuse clients', async () => {
   for (const [scenario, expected] of Object.entries(CASES)) {
     const { frame } = await at(40, `redis; nodes 6; seed 1; ${scenario}`);
