@@ -16,7 +16,7 @@ import { previewOf } from './preview.js';
 import { BROKEN } from './problem.js';
 import { isSettled, stageQuestions } from './questions.js';
 import { takeRun } from './rehearsed-runs.js';
-import { roundMessagesOf } from './rounds.js';
+import { MAX_NODES_WITH_HISTORY, roundMessagesOf } from './rounds.js';
 import { Seeker } from './seeker.js';
 import { traceApi } from './tracing.js';
 import { checkIsCurrent } from './version.js';
@@ -200,7 +200,12 @@ class Played {
   #exchanges({ now, nodes }, from) {
     const tail = (now - from) * (nodes <= PRINTED_TABLES ? EXCHANGE_TAILS : 1);
     const trail = this.#query?.trail ? this.#query.since : null;
-    return this.engine.exchanges(Math.max(0, Math.min(now - tail, trail ?? now)));
+    const exchanges = this.engine.exchanges(Math.max(0, Math.min(now - tail, trail ?? now)));
+    const isStaged = typeof this.#query?.since === 'number';
+    if (nodes <= MAX_NODES_WITH_HISTORY || isStaged) return exchanges;
+    // In a crowd, a whole round of fruitless comparisons would bury the repairs, so each goes as it ends. One that takes
+    // no time is seen only afterward.
+    return exchanges.filter(({ outcome, ended_at: end, messages }) => end === null || outcome === 'repaired' || end === messages[0].sent_at);
   }
 
   /** @param {number} from Messages that ended before this time are left out. */

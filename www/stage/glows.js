@@ -7,6 +7,8 @@ import { GLOW } from './visual-language.js';
 
 /** A glow fades in steps, because each step repaints the nodes. */
 const STEPS = 8;
+/** Among more nodes, all glows fade at the same ticks. Otherwise some glow would take a step in every frame. */
+const CROWD = { nodes: 24, tickMs: 150 };
 
 export class Glows {
   /** Wall milliseconds, by node index. */
@@ -68,7 +70,9 @@ export class Glows {
    * @param {number} now
    */
   strength(index, now) {
-    const left = 1 - (now - this.#changedAt[index]) / GLOW.fadeMs;
+    const isCrowd = this.#changedAt.length > CROWD.nodes;
+    const time = isCrowd ? Math.ceil(now / CROWD.tickMs) * CROWD.tickMs : now;
+    const left = 1 - (time - this.#changedAt[index]) / GLOW.fadeMs;
     return left > 0 ? Math.min(1, Math.ceil(2 * left * STEPS) / STEPS) : 0;
   }
 }

@@ -117,6 +117,25 @@ function bestShape(layout, from, to, lanes) {
 }
 
 /**
+ * Returns a function that lists at least the nodes within `reach` of an x coordinate, so that a route need not test all.
+ * @param {Layout['x']} xs
+ * @param {number} reach
+ * @returns {(x: number) => number[]}
+ */
+function columnIndex(xs, reach) {
+  /** @type {number[][]} */
+  const columns = [];
+  const columnOf = (/** @type {number} */ x) => Math.max(0, Math.floor(x / reach));
+  for (const [i, x] of xs.entries()) {
+    for (let column = columnOf(x - reach); column <= columnOf(x + reach); column += 1) {
+      columns[column] ??= [];
+      columns[column].push(i);
+    }
+  }
+  return (x) => columns[columnOf(x)] ?? [];
+}
+
+/**
  * Returns a function that rates a route by what it runs into.
  * @param {Layout} layout
  * @param {number} from
@@ -130,14 +149,16 @@ function costsBetween(layout, from, to, isArrow) {
   const minLength = isArrow ? MIN_LENGTH * letters : 0;
   const clearance = CLEARANCE * letters;
   const reach = radius + (layout.isEllipse ? Math.min(clearance, NODE_CLEARANCE * radius) : clearance);
-  const others = [...x.keys()].filter((i) => i !== from && i !== to && !Number.isNaN(x[i]));
+  const nodesNear = columnIndex(x, reach);
   const tags = shownTagBoxes(layout).filter((_, i) => i !== from && i !== to);
   const boxes = [countObstacle(layout), layout.bar, ...tags].filter((box) => !!box);
   return (points, limit) => {
     let [depth, length] = [isArrow ? wallCost(layout, from, to, points) : 0, 0];
     for (const [k, point] of points.entries()) {
       if (COLLISION_COST * depth > limit) return Infinity;
-      for (const i of others) depth += Math.max(0, reach - distance(point, x[i], y[i]));
+      for (const i of nodesNear(point.x)) {
+        if (i !== from && i !== to) depth += Math.max(0, reach - distance(point, x[i], y[i]));
+      }
       for (const box of boxes) depth += TEXT_WEIGHT * Math.max(0, clearance - distanceTo(box, point.x, point.y));
       for (const box of panels) depth += TEXT_WEIGHT * Math.max(0, clearance / 2 - distanceTo(box, point.x, point.y));
       if (rim) depth += Math.max(0, distance(point, middle.x, middle.y) + clearance - rim.radius + rim.band);

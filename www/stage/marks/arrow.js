@@ -34,6 +34,8 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
 export const MAX_SPARSE_NODES = 24;
 /** Thin curves come in dozens, and are quicker to stroke with fewer points. */
 export const COARSE_STRIDE = 3;
+/** Browsers draw a line this thin without outlining it, which is much quicker. */
+const HAIRLINE_PX = 1;
 /** The shortest arrow, in head lengths. */
 const MIN_LENGTH = 1.7;
 
@@ -70,9 +72,11 @@ export function drawArrow(context, scene, arrow) {
   }
   context.globalAlpha = opacity;
   if (variant === 'lost') context.setLineDash(style.dashes.map((dash) => dash * scale));
-  const stride = variant === 'past' && !isSparse ? COARSE_STRIDE : 1;
+  const isCrowd = layout.count > MAX_SPARSE_NODES;
+  const stride = (variant === 'past' || isCrowd) && !isSparse ? COARSE_STRIDE : 1;
   const minWidth = Math.min(arrow.minWidthPx ?? 0, (ARROWS.news.width * usual) / 2);
-  const width = Math.max(style.width * scale, minWidth);
+  const isBackground = arrow.isFaint || (variant === 'routine' && layout.hasQueues && scene.view.asks);
+  const width = isCrowd && isBackground ? HAIRLINE_PX : Math.max(style.width * scale, minWidth);
   strokePart(context, path, 0, share - (0.7 * head.length) / length, color, width, stride);
   if (variant === 'lost') context.setLineDash([]);
   if (arrow.isDouble)

@@ -8,7 +8,7 @@ import { isOutdated, MAX_CARD_NODES } from '../traffic/exchanges.js';
 import { reachOf } from '../traffic/flight.js';
 import { transitAt } from '../transit.js';
 import { ARROWS, BAND, DIMMED } from '../visual-language.js';
-import { arrowScale, COARSE_STRIDE, strokePart } from './arrow.js';
+import { arrowScale, COARSE_STRIDE, MAX_SPARSE_NODES, strokePart } from './arrow.js';
 import { drawCard, placeCard } from './comparison-card.js';
 import { disc, radiusOf } from './nodes.js';
 import { drawOutlined, measure, write } from './text.js';
@@ -101,8 +101,10 @@ function drawBand(context, scene, exchange, { path, width }) {
   const isPast = !isFresh && !isFeatured && layout.count <= MAX_CARD_NODES;
   // Earlier repairs keep their arrows, but their bands must not hide the present one.
   context.globalAlpha = isPast ? Math.min(opacity, DIMMED) : opacity;
-  strokePart(context, whole, 0, end, palette[BAND.fill], width);
-  for (const side of [-0.5, 0.5]) strokePart(context, shifted(whole, side * width), 0, end, palette[BAND.edge], edge);
+  const stride = layout.count > MAX_SPARSE_NODES ? COARSE_STRIDE : 1;
+  strokePart(context, whole, 0, end, palette[BAND.fill], width, stride);
+  for (const side of [-0.5, 0.5])
+    strokePart(context, shifted(whole, side * width), 0, end, palette[BAND.edge], edge, stride);
   context.globalAlpha = 1;
 }
 
@@ -168,7 +170,11 @@ function extended(path, before, after) {
 function uncoverNodes(context, scene) {
   const { x, y } = scene.layout;
   context.globalCompositeOperation = 'destination-out';
-  for (const i of x.keys()) if (!Number.isNaN(x[i])) disc(context, x[i], y[i], radiusOf(scene, i), '#000');
+  // On an ellipse, a band goes around all nodes but its own two.
+  const covered = scene.layout.isEllipse
+    ? new Set(scene.exchanges.flatMap(({ caller, peer }) => [caller - 1, peer - 1]))
+    : x.keys();
+  for (const i of covered) if (!Number.isNaN(x[i])) disc(context, x[i], y[i], radiusOf(scene, i), '#000');
   context.globalCompositeOperation = 'source-over';
 }
 

@@ -138,14 +138,11 @@ export function isOutdated({ run, frame, flights, clock }, { caller, peer, messa
  * @param {Sight} scene
  * @param {Exchange} exchange
  */
-function ownOpacity(scene, { messages, outcome, age, isPale }) {
+function ownOpacity(scene, { messages, outcome, age }) {
   const { view, run, clock, motion } = scene;
   if (isSettled(scene) || !isWanted(scene, messages)) return 0;
   const lastStop = Math.max(...messages.map(stopTime));
   const captionedMs = outcome === 'repaired' ? CAPTIONED_MS.repaired : CAPTIONED_MS.other;
-  // In a crowd, a whole round of pale bands would bury the repairs. A round that takes no time is seen only afterward.
-  const isBrief = isPale && scene.layout.count > MAX_CARD_NODES && lastStop > messages[0].sent_at;
-  if (isBrief && age > 0) return 0;
   const left = (isCaptioned(scene) ? captionedMs : MAX_LINGER_MS) - age;
   if (!(left > 0) || (view.step && lastStop <= (view.since ?? 0))) return 0;
   if (precedesTransit(scene, lastStop)) return 0;
@@ -234,7 +231,9 @@ export function drawnExchanges(scene, candidates, isQuiet) {
   }
   if (layout.count > MAX_CARD_NODES) {
     const repairs = drawn.filter(({ isPale }) => !isPale).sort((a, b) => a.changedAt - b.changedAt);
-    drawn = [...drawn.filter(({ isPale }) => isPale), ...repairs.slice(-MAX_CROWD_BANDS)];
+    // Where every arrow is a repair, one band is enough to show how they come about.
+    const limit = hasPaleBands && flights.anti_entropy === null ? 1 : MAX_CROWD_BANDS;
+    drawn = [...drawn.filter(({ isPale }) => isPale), ...repairs.slice(-limit)];
     // Where comparing is how the protocol spreads everything, no single repair in a crowd is worth a card.
     if (!hasPaleBands || !flights.anti_entropy) return drawn;
   }
