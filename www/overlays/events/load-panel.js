@@ -70,6 +70,17 @@ function queueLines(shown) {
   }));
 }
 
+/**
+ * Returns a rolling restart's progress and, once that is complete, what links its long queues to its false deaths.
+ * @param {import('../../engine/generated.js').RollingProgress} rolling
+ * @param {import('../../stage/figures.js').QueueCurve} [curve]
+ */
+function rollingText({ restarted, total, gap, victims }, curve) {
+  const say = words.load;
+  if (restarted === total && victims.length > 0 && curve?.nodes.some(Boolean)) return say.queues.effect;
+  return say.rolling.progress(restarted, total, say.rolling.pace(gap / 1e6));
+}
+
 export class LoadPanel {
   #app;
   /** @type {typeof import('../../views/plot/index.js') | undefined} */
@@ -114,12 +125,9 @@ export class LoadPanel {
 
   render() {
     const shown = this.#shown;
-    const say = words.load;
     const queues = loadIn(shown)?.queues;
     const rolling = rollingIn(shown);
-    const status = rolling
-      ? say.rolling.progress(rolling.restarted, rolling.total, say.rolling.pace(rolling.gap / 1e6))
-      : hubText(shown);
+    const status = rolling ? rollingText(rolling, shown.view.queueCurve) : hubText(shown);
     return html`${queues ? this.#queues(queues) : nothing}${status ? html`<p class="note load">${status}</p>` : nothing}`;
   }
 }

@@ -164,7 +164,7 @@ const tellers = {
     caption: `Knoten ${s.node} erfährt, dass jetzt Knoten ${s.peer} führt.`,
   }),
   refuted: (s) => ({
-    entry: `Knoten ${s.node} widersprach`,
+    entry: `Knoten ${s.node} widersprach mit neuerem „lebt“`,
     caption: `Knoten ${s.node} erhöht seine Inkarnation und widerlegt so eine Meldung.`,
   }),
   verified: (s) => ({
@@ -248,7 +248,7 @@ const tellers = {
           caption: `Knoten ${s.from} erzählt Knoten ${s.node} von Knoten ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: 'Der Plan wurde bestätigt',
+    entry: `Einigung: ${s.node} erhält einen Anteil`,
     caption: `Der Plan wird bestätigt. Er teilt Knoten ${s.node} Partitionen zu.`,
   }),
 };

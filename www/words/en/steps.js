@@ -171,7 +171,7 @@ const tellers = {
     caption: `Node ${s.node} learns that node ${s.peer} now leads.`,
   }),
   refuted: (s) => ({
-    entry: `Node ${s.node} refuted a report`,
+    entry: `Node ${s.node} refuted with a newer “alive”`,
     caption: `Node ${s.node} raises its incarnation to refute a report about itself.`,
   }),
   verified: (s) => ({
@@ -251,7 +251,7 @@ const tellers = {
           caption: `Node ${s.from} tells node ${s.node} about node ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: 'The plan was committed',
+    entry: `Members agreed: ${s.node} gets a share`,
     caption: `The plan is committed. It assigns partitions to node ${s.node}.`,
   }),
 };
@@ -283,7 +283,7 @@ export const steps = {
     },
   },
   longWait: 'The rest takes longer.',
-  due: 'due at next check',
+  due: 'expires at next check',
   isSilent: (/** @type {number} */ node) => `${node} is silent`,
   lastHeartbeat: (/** @type {number} */ counter) => (counter > 0 ? `last heartbeat: #${counter}` : 'no heartbeat yet'),
   silentFor: (/** @type {string} */ time) => `no heartbeat for ${time}`,

@@ -170,7 +170,7 @@ const tellers = {
     caption: `El nodo ${s.node} se entera de que ahora lidera el ${s.peer}.`,
   }),
   refuted: (s) => ({
-    entry: `El nodo ${s.node} refutó un aviso`,
+    entry: `El nodo ${s.node} refutó con un «vivo» más nuevo`,
     caption: `El nodo ${s.node} sube su encarnación y refuta lo que se decía de él.`,
   }),
   verified: (s) => ({
@@ -252,7 +252,7 @@ const tellers = {
           caption: `El nodo ${s.from} le habla al ${s.node} del nodo ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: 'Se confirmó el plan',
+    entry: `Hay acuerdo: el ${s.node} recibe una parte`,
     caption: `Se confirma el plan, que asigna particiones al nodo ${s.node}.`,
   }),
 };

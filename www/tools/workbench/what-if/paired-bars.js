@@ -49,7 +49,7 @@ export function pairedBars(runs, labels, total) {
     ({ before, after }, slot) => html`<div>${bar('before', before, after)}${bar('after', after, before)}
       ${tick('before', slot)}${tick('after', slot)}</div>`,
   );
-  const legend = html`<span class="before">${runs.before.length > 0 ? labels.before : ''}</span>
+  const legend = html`<span class="before">${labels.before}</span>
     <span class="after">${labels.before === undefined ? '' : labels.after}</span>`;
   // The list beside the stage tells a screen reader the same rounds.
   return html`<figure class="paired-bars" aria-hidden="true">

@@ -84,6 +84,8 @@ pub(super) fn select(drafts: &[Draft<'_>], question: &ActionQuestion) -> Vec<Nar
     let mut steps: Vec<NarrativeStep> = Vec::new();
     for Draft { step, .. } in drafts {
         match steps.last_mut().filter(|last| last.at == step.at && last.id != Id::Action) {
+            // The first message after a heal often brings an accusation. Its refutation is what explains the recovery.
+            Some(last) if (last.id, step.id) == (Id::Crossed, Id::Refuted) => *last = step.clone(),
             Some(last) if rank(step) >= rank(last) => *last = step.clone(),
             Some(_) => {}
             None => steps.push(step.clone()),
