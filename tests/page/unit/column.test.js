@@ -81,12 +81,12 @@ test('a label moves aside for a taller bar or the edge, and is left out between 
 test('the previous result is recalled only after a change of size, shape or seed alone', () => {
   const [first, larger] = [openingAt(50), openingAt(1000)];
   const { knobs } = play('protocol rumor', 0).run.protocol;
-  const recalled = (next, result, verbs = []) => {
+  const recalled = (next, result, verbs = [], topic = 'dead 1') => {
     const memory = new PreviousRun();
     memory.update(first, knobs, result);
     memory.update(first, knobs);
     memory.update(next, knobs);
-    return memory.text(verbs);
+    return memory.text(verbs, topic);
   };
   const spread = { verbs: ['inject'], duration: 10e6, rounds: 10 };
   assert.equal(recalled(larger, spread), 'Previous run: 50 nodes took 10 rounds');
@@ -103,11 +103,13 @@ test('the previous result is recalled only after a change of size, shape or seed
   assert.equal(recalled({ ...first }, spread), '');
   assert.equal(recalled(changeSetup(larger, { topology: 'tree' }, knobs), spread), '');
   assert.equal(recalled({ ...larger, knobs: { ...larger.knobs, fanout: '2' } }, spread), '');
-  const detection = { verbs: ['kill'], duration: 7.2e6 };
+  const detection = { verbs: ['kill'], topic: 'dead 1', duration: 7.2e6 };
   assert.match(recalled({ ...first, seed: 2 }, detection, ['kill']), /^Previous run: 7\.2\ss$/);
   assert.equal(recalled({ ...first, seed: 2 }, detection, ['partition']), '');
   assert.match(recalled(larger, detection, ['kill']), /^Previous run: 50 nodes took 7\.2\ss$/);
   assert.equal(recalled(larger, detection, ['partition']), '');
+  assert.equal(recalled(larger, detection, ['kill'], 'service 1'), '');
+  assert.equal(recalled(larger, { ...detection, verbs: ['set', 'kill'] }, ['set', 'kill']), '');
 });
 
 test('colors are named and counted where nodes carry no word', () => {

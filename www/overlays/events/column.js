@@ -12,7 +12,7 @@ import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
 import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
 import { Furthest } from './furthest.js';
-import { PreviousRun } from './previous-run.js';
+import { PreviousRun, topicOf } from './previous-run.js';
 import { questionEvents } from './question-events.js';
 import { repeatsCount, resultTime, Story, tellsOf } from './story.js';
 import { storyList } from './story-list.js';
@@ -91,7 +91,7 @@ export class Column {
   }
 
   get #previousText() {
-    return this.#previousRun.text(this.#verbs);
+    return this.#previousRun.text(this.#verbs, topicOf(this.#subject.question));
   }
 
   /**
@@ -136,7 +136,9 @@ export class Column {
     this.story.update();
     const duration = question?.state === 'answered' ? (question.end ?? question.start) - timedFrom(question) : 0;
     const verbs = acts.filter(({ at }) => at <= shown.now).map(({ verb }) => verb);
-    const result = question && duration > 0 ? { verbs, duration, rounds: roundsTaken(question, shown) } : undefined;
+    const topic = topicOf(question);
+    const result =
+      question && duration > 0 ? { verbs, topic, duration, rounds: roundsTaken(question, shown) } : undefined;
     this.#previousRun.update(this.#app.setup, this.#app.protocol.knobs, result);
     const [name, stops] = this.#stopsNow();
     this.stops = name ? this.#furthest.update(acts, name, shown.now, stops).entries : [];

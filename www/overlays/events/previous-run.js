@@ -8,9 +8,16 @@ import { words } from '../../words/words.js';
 /**
  * @typedef {object} Result
  * @property {string[]} verbs The commands that led to it.
+ * @property {string} topic What was timed: see `topicOf`.
  * @property {number} duration In microseconds.
  * @property {number} [rounds] Set for an update that spread in rounds.
  */
+
+/**
+ * Returns what a question times. One command can raise several kinds, as a kill of a master or of a replica does.
+ * @param {import('../../engine/types.js').ActionQuestion | null} question
+ */
+export const topicOf = (question) => (question ? `${question.kind} ${question.subjects.length}` : '');
 
 /** @param {string[]} verbs */
 const isFaultless = (verbs) => verbs.every((verb) => verb === 'inject');
@@ -52,8 +59,9 @@ export class PreviousRun {
   /**
    * Returns the previous run's result, or '' if the two cannot be compared.
    * @param {string[]} verbs The commands of the run on screen.
+   * @param {string} topic That of its question.
    */
-  text(verbs) {
+  text(verbs, topic) {
     const { setup, result, difference } = this.#previous ?? {};
     if (!setup || !result || !difference) return '';
     const taken = result.rounds ? words.rounds(result.rounds) : durationText(result.duration);
@@ -62,7 +70,8 @@ export class PreviousRun {
       const isAlike = areSpreads || verbs.length === 0 || `${verbs}` === `${result.verbs}`;
       return isAlike ? words.title.previous(taken) : '';
     }
-    const isRepeated = verbs.length > 0 && `${verbs}` === `${result.verbs}`;
+    // With several commands, their values or timing could explain a difference as well as the size.
+    const isRepeated = verbs.length === 1 && `${verbs}` === `${result.verbs}` && topic === result.topic;
     if (!areSpreads && !(isRepeated && difference === 'size')) return '';
     if (difference === 'size') return words.how.previous(words.nodes(Number(setup.nodes)), taken);
     return words.title.previousShape(words.title.shapes[shapeOf(setup.topology)], taken);
