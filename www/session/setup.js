@@ -77,10 +77,13 @@ export function commandedSettings({ acts, clock }) {
  * Returns the settings that differ from the preset, with their values.
  * @param {Setup} setup
  * @param {readonly Knob[]} knobs Those of its protocol.
+ * @param {Values} [commanded] Set by commands since the start.
  */
-export function differencesOf(setup, knobs) {
+export function differencesOf(setup, knobs, commanded = {}) {
   const preset = baselineOf(setup, knobs);
-  return filtered({ ...defaultsOf(knobs), ...setup.knobs }, (name, value) => differs(preset, name, value));
+  return filtered({ ...defaultsOf(knobs), ...setup.knobs, ...commanded }, (name, value) =>
+    differs(preset, name, value),
+  );
 }
 
 /**

@@ -225,6 +225,13 @@ test('a declared preset comes with choosing the system, and leaves links and the
   }
 });
 
+test('the title names a command that leaves a declared preset', () => {
+  const protocol = { knobs: knobsOf('dynamo'), main_settings: [] };
+  const setup = changeSetup(OPENING, { protocol: 'dynamo' }, protocol.knobs);
+  const run = { acts: [{ at: 0, text: 'set retry-interval 10s' }], clock: 0, shown: { nodes: 4 } };
+  assert.deepEqual(changedSettings({ setup, run, protocol }), ['retry interval 10s']);
+});
+
 test('with Dynamo’s preset, a restarted replica catches up within a second and two round trips', () => {
   // Node 6 is one of the cart's replicas with this seed.
   const setup = changeSetup(OPENING, { protocol: 'dynamo', nodes: '6' }, knobsOf('dynamo'));

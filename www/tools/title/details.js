@@ -14,9 +14,10 @@ const IMPLIED_SETTINGS = ['tcp', 'model'];
  * @param {Pick<App, 'setup' | 'run' | 'protocol'>} app
  */
 export function changedSettings({ setup, run, protocol }) {
-  const knobs = { ...setup.knobs, ...commandedSettings(run) };
+  const commanded = commandedSettings(run);
+  const knobs = { ...setup.knobs, ...commanded };
   // A cluster that has grown keeps its settings, but the title names its current size.
-  const values = differencesOf({ ...setup, knobs, nodes: run.shown.nodes }, protocol.knobs);
+  const values = differencesOf({ ...setup, nodes: run.shown.nodes }, protocol.knobs, commanded);
   const stopRule = knobs.stop ?? protocol.knobs.find(({ name }) => name === 'stop')?.default;
   // Only a stop rule reads k.
   if (stopRule === 'never') delete values.k;
