@@ -204,8 +204,10 @@ class Played {
     const isStaged = typeof this.#query?.since === 'number';
     if (nodes <= MAX_NODES_WITH_HISTORY || isStaged) return exchanges;
     // In a crowd, a whole round of fruitless comparisons would bury the repairs, so each goes as it ends. One that takes
-    // no time is seen only afterward.
-    return exchanges.filter(({ outcome, ended_at: end, messages }) => end === null || outcome === 'repaired' || end === messages[0].sent_at);
+    // no time is seen only afterward. The latest stays, or the stage would switch between bands and a round's arrows.
+    const last = exchanges.length - 1;
+    return exchanges.filter(({ outcome, ended_at: end, messages }, i) =>
+      i === last || end === null || outcome === 'repaired' || end === messages[0].sent_at);
   }
 
   /** @param {number} from Messages that ended before this time are left out. */

@@ -1,5 +1,6 @@
 /** Works out how long each caption of a question must stay, as far as the question is known ahead. */
 import { passagesOf, readingMs, shownSince } from '../../captions/passages.js';
+import { isJoiningRing } from '../../engine/questions.js';
 
 /** A question that gets stuck at an unknown moment is taken to stay open at least this long after a caption appears. */
 const MIN_OPEN_US = 1000;
@@ -38,8 +39,12 @@ export function readingSpans(app, question, actionMs) {
   const answers = (summary.endings ?? []).map((ending) => answerAt(ending, steps, passages));
   const end = summary.settledAt ? answers[answers.length - 1] : Infinity;
   const changes = [...passages.map(({ from }) => from), takeover ? takeover.at : end, ...answers];
-  return passages.flatMap(({ from, ms }) => {
+  const spans = passages.flatMap(({ from, ms }) => {
     const next = Math.min(...changes.filter((at) => at > from));
     return from < end && next < Infinity ? { from: from - 1, to: next - 1, ms } : [];
   });
+  // The answer's caption changes once more, when the new node has joined the ring. Playback waits there for the reader.
+  const joinedAt = isJoiningRing(question.newcomer) ? summary.settledAt : null;
+  if (joinedAt && end < joinedAt) spans.push({ from: end - 1, to: joinedAt - 1, ms: 0 });
+  return spans;
 }
