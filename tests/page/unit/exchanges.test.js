@@ -14,11 +14,11 @@ const say = words.marks.exchange;
 const PAIR = 'protocol anti-entropy; nodes 2; topology lists 1:2; set interval 20s; set latency 800ms';
 
 /** Paints the moment just after message `index` of the run's first exchange has ended. */
-function paintAfter(scenario, index, size = STAGES.lesson) {
+function paintAfter(scenario, index, size = STAGES.lesson, view = {}) {
   const { engine } = play(scenario, 30);
   const [{ messages }] = engine.exchanges(0);
   engine.seek(messages.at(index).ended_at + 1);
-  const painted = stageOf(engine, size)();
+  const painted = stageOf(engine, size, view)();
   return { ...painted, written: painted.texts.map(({ text }) => text) };
 }
 
@@ -76,7 +76,8 @@ test('the card shows only what the comparing node can know', () => {
 });
 
 test('values that merge are not called newer, and further differences are counted', () => {
-  const merged = paintAfter(`${PAIR}; set merge union; at 0s inject 1 pizza; at 0s inject 2 sushi`, -1);
+  const writes = `${PAIR}; set merge union; at 0s inject 1 pizza; at 0s inject 2 sushi`;
+  const merged = paintAfter(writes, -1, STAGES.lesson, { asks: true });
   assert.deepEqual(rowsOf(merged.scene), ['1 had pizza', '2 had sushi']);
   assert.ok(merged.written.includes(say.merged) && !merged.written.includes(say.newer));
   const several = paintAfter(`${PAIR}; set keys 4; at 0s inject 1; at 0s inject 1; at 0s inject 1`, -1);

@@ -27,8 +27,8 @@ const STORIES = {
   'swim; nodes 300; at 1s kill 3': 'probe-failed suspicion-spread suspicion-expired settled',
   'swim; at 1s kill 3; at 15s restart 3': 'first-message refuted noticed settled',
   'swim; set suspicion off; at 1s kill 3': 'probe-failed settled',
-  'heartbeats; at 1s kill 3': 'silence settled',
-  'cassandra; at 1s kill 3': 'phi settled',
+  'heartbeats; at 1s kill 3': 'silence own-verdict settled',
+  'cassandra; at 1s kill 3': 'phi own-verdict settled',
   'cassandra; at 1s kill 3; at 40s restart 3': 'first-message verified settled',
   'consul; at 1s kill 1': 'election-timeout vote-refused elected settled',
   'redis; at 1s kill 2': 'unanswered reported verdict-spread elected settled',
@@ -36,7 +36,7 @@ const STORIES = {
   'dynamo; at 1s kill 3; at 20s restart 3': 'answered settled',
   'consul; at 1s isolate 1; at 30s inject 1; at 31s heal': 'followed first-told settled',
   'riak; at 1s kill 3': 'connection-closed settled',
-  'riak; at 1s partition 1-3 | 4-6': 'silence settled',
+  'riak; at 1s partition 1-3 | 4-6': 'silence own-verdict settled',
   'dynamo; at 1s partition 1-3 | 4-6': 'unanswered settled',
 };
 

@@ -152,12 +152,12 @@ test('an election shows no suspicion timer', async () => {
   assert.deepEqual([question.kind, frame.suspected[0], drawn.has('timer')], ['leader', 1, false]);
 });
 
-test('after a late heal, each node says how many it sees', async () => {
+test('after a late heal, each node still says whom it considers dead', async () => {
   const { question, frame } = (await played('protocol swim; nodes 6; at 1s partition 1-2 | 3-6; at 99s heal', 100))
     .stage.scene;
   assert.deepEqual(
     [0, 5].map((i) => answerText(question, frame, i)),
-    ['sees 2 of 6', 'sees 4 of 6'],
+    ['3–6 are dead', '1–2 are dead'],
   );
 });
 

@@ -58,6 +58,9 @@ function expectedTime(question, frame) {
   if (read) return durationText((read.answered_at ?? frame.now) - read.at);
   if (outcome) return say.outcomes[outcome];
   if (state === 'open') return durationText(frame.now - (relapses.at(-1)?.start ?? start));
+  const client = question.store?.client;
+  const isAccepted = question.action === 'write' && client?.verdict === 'acknowledged';
+  if (isAccepted && question.waiting) return durationText(client.answered_at - start);
   const end = question.end ?? majorityAt(question, frame) ?? stalledAt(question, frame);
   if (end === null) return question.kind === 'replicas' ? say.incomplete : say.stuck;
   return durationText(end - start);

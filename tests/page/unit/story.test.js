@@ -36,7 +36,7 @@ for (const language of Object.keys(LANGUAGES)) {
     let number = 0;
     for (const state of states()) {
       const { text } = sceneOf(state);
-      assert.match(text, /^[\p{Lu}\d].*[.?]$/u, JSON.stringify(state));
+      assert.match(text, /^¿?[\p{Lu}\d].*[.?]$/u, JSON.stringify(state));
       assert.doesNotMatch(text, /undefined|NaN|null| {2}|\b0\b/, JSON.stringify(state));
       assert.ok(text.length <= LONGEST, `${text.length}: ${text}`);
       number += 1;

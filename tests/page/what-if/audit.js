@@ -94,7 +94,9 @@ export const contradictions = (answers) =>
  * @param {Answer[]} answers Of whole controls.
  */
 export function unexplained(answers) {
-  const groups = groupBy(answers, ({ control, asked }) => `${control}: ${asked.id}`);
+  // The load per node is there to show that it can stay constant.
+  const declared = answers.filter(({ asked }) => asked.id !== 'messages-per-node');
+  const groups = groupBy(declared, ({ control, asked }) => `${control}: ${asked.id}`);
   const isInert = (/** @type {Answer[]} */ group) =>
     !group.some(({ shown }) => isClaim(shown)) && group.some(({ reason }) => !reason);
   return [...groups].flatMap(([name, group]) => (isInert(group) ? [name] : []));
