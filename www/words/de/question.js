@@ -476,7 +476,7 @@ export const question = {
   joined: 'ist dabei',
   refusesClients: ['weist', 'Clients ab'],
   unavailability: {
-    uncovered: 'Hat ein Shard keinen Master, ruht der Betrieb.',
+    uncovered: 'Gilt ein Shard als ausgefallen, ruht der Betrieb.',
     minority: 'Ohne Mehrheit der Master ruht der Betrieb.',
   },
   leads: 'führt',

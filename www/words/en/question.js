@@ -506,7 +506,7 @@ export const question = {
   joined: 'joined',
   refusesClients: ['refuses', 'clients'],
   unavailability: {
-    uncovered: 'Nodes stop serving if any shard has no master.',
+    uncovered: 'Nodes stop serving while any shard counts as down.',
     minority: 'Nodes stop serving without a majority of masters.',
   },
   leads: 'leads',

@@ -487,7 +487,7 @@ export const question = {
   joined: 'ha entrado',
   refusesClients: ['rechaza', 'clientes'],
   unavailability: {
-    uncovered: 'Si un shard no tiene maestro, no hay servicio.',
+    uncovered: 'Si un shard se da por caído, no hay servicio.',
     minority: 'Sin mayoría de maestros, no hay servicio.',
   },
   leads: 'lidera',
