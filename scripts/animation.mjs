@@ -71,7 +71,8 @@ async function record(page, steps) {
     await page.clock.runFor(STEP_MS);
     while (await page.evaluate('pendingRequests().length')) await setTimeout(10);
   };
-  const shows = async (/** @type {RegExp} */ pattern) => (await texts.allTextContents()).some((text) => pattern.test(text));
+  const shows = async (/** @type {RegExp} */ pattern) =>
+    (await texts.allTextContents()).some((text) => pattern.test(text));
   const capture = async (/** @type {number} */ delay) => {
     await advance();
     const { data } = PNG.sync.read(await page.screenshot({ animations: 'disabled' }));
