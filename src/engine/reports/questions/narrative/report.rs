@@ -167,7 +167,7 @@ pub enum NarrativeStepId {
     TookRanges,
     /// The added node `peer` tells the first member that it is here.
     Announced,
-    /// A second node declares a silent peer dead, like the first by its own timer.
+    /// A second node declares a silent peer dead because its own timer expired, not because it was told.
     OwnVerdict,
 }
 

@@ -19,7 +19,7 @@ pub enum Awareness {
     Presumes,
     /// The node has learned about only some of the nodes that crashed, left or returned.
     Partial,
-    /// The node has learned of the restart or join, but will not mark those nodes alive until they reply to it
+    /// The node has learned that a peer restarted or joined, but will not mark the peer alive until it replies
     /// directly.
     Verifying,
 }
@@ -82,7 +82,7 @@ pub enum UnusedLink {
     Partitioned,
 }
 
-/// The running peers that one node does not believe to be alive.
+/// The running peers that one node wrongly suspects or considers dead.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -113,7 +113,8 @@ pub struct Newcomer {
     pub awaits_ring: bool,
     /// Whether the new node is running and has its part of the ring, but a peer still lists it as joining.
     pub awaits_peers: bool,
-    /// When the running peers on its side of any partition agreed that the new node had joined the ring.
+    /// When the last peer stopped listing the new node as joining, in microseconds. Peers that are down, paused or
+    /// across a partition do not count.
     pub joined_at: Option<f64>,
     /// A member that must agree to the new ring, but is down, paused or cut off.
     pub blocker: Option<NodeId>,

@@ -111,7 +111,7 @@ pub struct ActionQuestion {
     pub sees: Vec<[u32; 2]>,
     /// If `kind` is `split`, the nodes on other sides that each node considers dead. Empty above 60 nodes.
     pub considered_dead: Vec<Vec<NodeId>>,
-    /// After a heal, a restart or a resume, what each node still believes wrongly. Empty above 60 nodes.
+    /// After a heal, join, restart or resume, what each node still believes wrongly. Empty above 60 nodes.
     pub mistakes: Vec<Mistakes>,
     /// If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
     /// 1.

@@ -15,7 +15,7 @@ const MAX_NODES: u32 = 250;
 /// In a larger cluster, no node has room to say whom it considers dead.
 const MAX_NODES_WITH_NAMES: u32 = 60;
 
-/// Returns each node's accusations that have outlasted the fault which an action has ended. Empty after other actions.
+/// Returns the running peers that each node suspects or considers dead after a heal, join, restart or resume.
 pub(super) fn mistakes(raised: &Raised, world: &dyn World) -> Vec<Mistakes> {
     let peers = match (&raised.topic, raised.action) {
         _ if world.settings().nodes > MAX_NODES_WITH_NAMES => return Vec::new(),
