@@ -313,7 +313,7 @@ test('on a phone, long labels stay apart, and the changed setting comes into vie
   await expect(field(page, 'timeout')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a change before the first action is not compared with a run that nobody saw', async ({ page }) => {
+test('a change before the first action is not compared, but can be undone', async ({ page }) => {
   await openRun(page, 'nodes 8\nset loss 70%');
   await page.keyboard.press(',');
   await field(page, 'loss').click();
@@ -322,6 +322,9 @@ test('a change before the first action is not compared with a run that nobody sa
   await press(page, 'Inject');
   await expect(panel(page).locator('.new').first()).toHaveText(/\d/);
   await expect(panel(page).locator('.old')).toHaveCount(0);
+  await page.reload();
+  await press(page, words.actions.undoChange[0]);
+  await expect(field(page, 'loss')).toHaveValue(/^70/);
 });
 
 test('every group of radio buttons has a choice after a change of system', async ({ page }) => {

@@ -56,6 +56,8 @@ function withClock(setup, clock) {
 export class Experiment {
   /** @type {Change | null} */
   change = null;
+  /** Whether the run has a change to undo. One that only set the run up can be undone after `change` is gone. */
+  canUndo = false;
   /**
    * Of the run on screen, with or without a change. Null while nobody looks.
    * @type {Measurement | null}
@@ -85,9 +87,13 @@ export class Experiment {
     this.#acts = app.run.acts;
   }
 
-  /** @param {Change | null} change */
-  reset(change) {
+  /**
+   * @param {Change | null} change
+   * @param {boolean} [canUndo]
+   */
+  reset(change, canUndo = change !== null) {
     this.change = change;
+    this.canUndo = canUndo;
     this.accepted = null;
     this.isRevealed = change?.isSeen ?? false;
     this.#acts = this.#app.run.acts;
@@ -223,11 +229,12 @@ export class Experiment {
   follow() {
     if (this.#acts === this.#app.run.acts) return;
     const { change } = this;
-    const isOverridden = !change || finalValue(this.#app.done.commands, change.name) !== undefined;
+    const isOverridden = change !== null && finalValue(this.#app.done.commands, change.name) !== undefined;
     // A change before the first action only sets the run up: nobody has seen that action with the old value.
     const isPreparation = !change?.isSeen && this.#acts.every(({ verb }) => verb === 'set');
-    const endsComparison = isOverridden || isPreparation;
-    this.reset(endsComparison ? null : { ...change, skipped: [], script: null, follows: true, isSeen: false });
+    const endsComparison = !change || isOverridden || isPreparation;
+    const next = endsComparison ? null : { ...change, skipped: [], script: null, follows: true, isSeen: false };
+    this.reset(next, this.canUndo && !isOverridden);
   }
 
   /** Starts measuring the run on screen unless that is under way, and reveals the result when the replay reaches it. */

@@ -194,7 +194,7 @@ const rowActions = (whatIf) => ({
   trySetting: { needs: 'turn', can: () => whatIf.isAvailable, act: (_, name, value) => whatIf.row.apply(name, value) },
   undoChange: {
     needs: 'turn',
-    can: (app) => whatIf.experiment.change !== null && app.canGoBack,
+    can: (app) => whatIf.experiment.canUndo && app.canGoBack,
     act: (app) => app.goBack(),
   },
 });
@@ -255,9 +255,11 @@ export default (app) => {
       row.forgetProblem();
       finder.close();
     },
-    remember: () => ({ whatIf: { change: experiment.change, isOpen: row.isOpen, finder: finder.state } }),
+    remember: () => ({
+      whatIf: { change: experiment.change, canUndo: experiment.canUndo, isOpen: row.isOpen, finder: finder.state },
+    }),
     recall({ whatIf: saved }) {
-      experiment.reset(saved?.change ?? null);
+      experiment.reset(saved?.change ?? null, saved?.canUndo);
       whatIf.show(saved?.isOpen ?? false);
       finder.recall(saved?.finder);
     },
