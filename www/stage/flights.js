@@ -2,7 +2,7 @@
 import { FATE, fateOf, keyOf, nameOf } from '../engine/frame.js';
 import { isShown } from './layout/placed.js';
 import { hopsIn, precedesTransit, transitAt } from './transit.js';
-import { DIMMED } from './visual-language.js';
+import { DIMMED, MAX_SPARSE_NODES } from './visual-language.js';
 
 /** @import { Frame } from '../engine/types.js' */
 /** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion' | 'view' | 'kinds' | 'preview'> & import('./transit.js').HasTransit} Sight */
@@ -10,8 +10,6 @@ import { DIMMED } from './visual-language.js';
 /** Above this many arrows, they blur together, so only news and a sample of the others are drawn. */
 const MOST = 300;
 const SAMPLE_SIZE = 40;
-/** Among more nodes, free play samples heavy traffic while it moves. */
-const MAX_UNSAMPLED_NODES = 24;
 
 /**
  * Returns whether a message changes its receiver. Without a preview, one in flight is judged by what it carries.
@@ -118,7 +116,7 @@ export function underWay(sight) {
   }
   // Queued messages move slowly, so far fewer of them fill the stage.
   if (view.asks && flights.load?.queues) return sampleOf(sight, found);
-  const isBusy = view.asks && sight.motion !== 'paused' && layout.count > MAX_UNSAMPLED_NODES && flights.from.length > MOST;
+  const isBusy = view.asks && sight.motion !== 'paused' && layout.count > MAX_SPARSE_NODES && flights.from.length > MOST;
   if (isBusy && !layout.hub) return sampleOf(sight, found, true);
   return found.length > MOST ? sampleOf(sight, found) : found;
 }

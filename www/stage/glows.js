@@ -1,14 +1,14 @@
 /** Which nodes have just changed. A glow ages by the wall clock, so it also fades while the run stands still. */
 import { NODE } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
-import { GLOW } from './visual-language.js';
+import { GLOW, MAX_SPARSE_NODES } from './visual-language.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
 
 /** A glow fades in steps, because each step repaints the nodes. */
 const STEPS = 8;
-/** Among more nodes, all glows fade at the same ticks. Otherwise some glow would take a step in every frame. */
-const CROWD = { nodes: 24, tickMs: 150 };
+/** In a crowd, all glows fade at the same ticks. Otherwise some glow would take a step in every frame. */
+const CROWD_TICK_MS = 150;
 
 export class Glows {
   /** Wall milliseconds, by node index. */
@@ -70,8 +70,8 @@ export class Glows {
    * @param {number} now
    */
   strength(index, now) {
-    const isCrowd = this.#changedAt.length > CROWD.nodes;
-    const time = isCrowd ? Math.ceil(now / CROWD.tickMs) * CROWD.tickMs : now;
+    const isCrowd = this.#changedAt.length > MAX_SPARSE_NODES;
+    const time = isCrowd ? Math.ceil(now / CROWD_TICK_MS) * CROWD_TICK_MS : now;
     const left = 1 - (time - this.#changedAt[index]) / GLOW.fadeMs;
     return left > 0 ? Math.min(1, Math.ceil(2 * left * STEPS) / STEPS) : 0;
   }

@@ -17,6 +17,9 @@
  * Colors are names of properties in `style/colors.css`. Sizes are pixels beside text of `MIN_TEXT_PX`.
  */
 
+/** More nodes are a crowd: marks are smaller, heavy traffic is sampled, and text no longer gives way to every arrow. */
+export const MAX_SPARSE_NODES = 24;
+
 /** The smallest text in a window of 1366 by 768. Labels that do not fit are never shrunk. */
 export const MIN_TEXT_PX = 20;
 

@@ -5,7 +5,7 @@ import { badgeSize, drawBadge, drawNote } from '../../stage/marks/badges.js';
 import { radiusOf } from '../../stage/marks/nodes.js';
 import { write } from '../../stage/marks/text.js';
 import { showsOperation } from '../../stage/operations.js';
-import { BADGE } from '../../stage/visual-language.js';
+import { BADGE, MAX_SPARSE_NODES } from '../../stage/visual-language.js';
 import { beliefWord, words } from '../../words/words.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -21,8 +21,6 @@ const EXPLAINING = ['pause', 'resume', 'restart', 'join', 'leave'];
 const MIN_SYMBOL_PX = 11;
 /** The priority of a running node that some others have not heard of. */
 const NEWCOMER = 0.5;
-/** Among more placed nodes, a full-size symbol would touch several of them. */
-const MAX_SPARSE_NODES = 24;
 /** Where a symbol may sit on a node's edge, in order of preference. */
 const EDGE_ANGLES = [-45, -135, 45, 135, -90, 0, 180, -20, -160].map((degrees) => (degrees * Math.PI) / 180);
 
@@ -156,6 +154,7 @@ function drawOnEdge(context, scene, i, doubt) {
     return { box: { x: layout.x[i] + x, y: layout.y[i] + y, width: size, height: size }, cost: index };
   };
   const options = { owner: i, isRequired: Boolean(plan) };
+  // In a crowd of placed nodes, a full-size symbol would touch several of them.
   const hasRoom = layout.radius >= letters && !(layout.isPlaced && layout.count > MAX_SPARSE_NODES);
   const placed = hasRoom && space.place(`doubt ${i}`, EDGE_ANGLES.length, spotAt, options);
   if (placed) drawBadge(context, scene, doubt, placed.box.x, placed.box.y);

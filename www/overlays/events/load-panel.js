@@ -83,8 +83,6 @@ function rollingText({ restarted, total, gap, victims }, curve) {
 
 export class LoadPanel {
   #app;
-  /** @type {typeof import('../../views/plot/index.js') | undefined} */
-  #plots;
 
   /** @param {import('../../app.js').App} app */
   constructor(app) {
@@ -96,7 +94,7 @@ export class LoadPanel {
   }
 
   async read() {
-    if (loadIn(this.#shown)?.queues) this.#plots ??= await plots.load();
+    if (loadIn(this.#shown)?.queues) await plots.load();
   }
 
   #chart() {
@@ -110,9 +108,9 @@ export class LoadPanel {
       y: { label: '', max: nodes, ticks: [0, nodes] },
       lines,
     };
-    const { body = nothing, bottom = CHART.height } = this.#plots?.drawPlot(plot, CHART) ?? {};
+    const { body = nothing, bottom = CHART.height } = plots.value?.drawPlot(plot, CHART) ?? {};
     return html`<svg class="queue-chart" viewBox="0 0 ${CHART.width} ${bottom}" role="img"
-      aria-label=${this.#plots?.describePlot(plot) ?? plot.title}>${body}</svg>`;
+      aria-label=${plots.value?.describePlot(plot) ?? plot.title}>${body}</svg>`;
   }
 
   /** @param {import('../../engine/generated.js').LinkQueues} queues */

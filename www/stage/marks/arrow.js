@@ -1,6 +1,6 @@
 /** Arrows. A message has a solid head; a link that is no message has an open one. */
 import { lengthOf, pointAt } from '../layout/paths.js';
-import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-language.js';
+import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MAX_SPARSE_NODES, MIN_TEXT_PX } from '../visual-language.js';
 
 /** @import { Path } from '../layout/paths.js' */
 /** @import { Scene } from '../scene.js' */
@@ -30,8 +30,6 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  */
 /** @typedef {{ x: number, y: number, cos: number, sin: number, length: number }} Head Its tip, direction and length. */
 
-/** Among more nodes, routine traffic is thinner, and text no longer gives way to every arrow. */
-export const MAX_SPARSE_NODES = 24;
 /** Thin curves come in dozens, and are quicker to stroke with fewer points. */
 export const COARSE_STRIDE = 3;
 /** Browsers draw a line this thin without outlining it, which is much quicker. */
