@@ -44,9 +44,9 @@ const STEPS: &[Step] = &[
     Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
     Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
-    // This follows `browser` in its lane, because WebKit has stalled and crashed beside Chromium on two cores.
+    // All browsers share one lane, because WebKit has stalled and crashed beside Chromium on two cores.
     Step { name: "webkit", lane: Lane::Page, check: |shell| webkit(shell, &[]), quick: None },
-    Step { name: "firefox", lane: Lane::AfterBuild, check: |shell| firefox(shell, &[]), quick: None },
+    Step { name: "firefox", lane: Lane::Page, check: |shell| firefox(shell, &[]), quick: None },
 ];
 
 /// The steps of plain `cargo xtask test`. `test rest` runs the others.

@@ -4,7 +4,6 @@ use crate::progress;
 use crate::report::{Outcome, Record};
 use crate::shell::{Result, Shell};
 use std::fs::File;
-use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::Path;
 use std::sync::{Mutex, OnceLock};
 
@@ -27,8 +26,6 @@ pub enum Lane {
     Page,
     /// Steps that run on whichever of the two threads is free first.
     Either,
-    /// Like `Either`, but needs the built page.
-    AfterBuild,
 }
 
 impl Step {
@@ -43,16 +40,13 @@ pub fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>
     let of = |lanes: &[Lane]| Vec::from_iter(steps.iter().copied().filter(|(step, _)| lanes.contains(&step.lane)));
     let (engine, page) = (of(&[Lane::Engine]), of(&[Lane::Page]));
     let built = OnceLock::new();
-    if steps.iter().all(|(step, _)| !step.makes_page()) {
-        built.get_or_init(|| true);
-    }
     let shown = |(step, check): (&Step, Check)| after_build(step, &built, || in_view(shell, step, check));
-    if of(&[Lane::Page, Lane::AfterBuild]).is_empty() || of(&[Lane::Engine, Lane::Either]).is_empty() {
+    if page.is_empty() || of(&[Lane::Engine, Lane::Either]).is_empty() {
         return Ok(steps.into_iter().map(shown).collect());
     }
-    let either = Mutex::new(of(&[Lane::Either, Lane::AfterBuild]).into_iter());
+    let either = Mutex::new(of(&[Lane::Either]).into_iter());
     let take = || either.lock().expect("no holder panics").next();
-    let hidden = |(step, check): (&Step, Check)| after_build(step, &built, || aside(shell, step, check));
+    let hidden = |(step, check): (&Step, Check)| aside(shell, step, check);
     let records = std::thread::scope(|scope| {
         let beside = scope.spawn(|| Vec::from_iter(engine.into_iter().chain(std::iter::from_fn(take)).map(hidden)));
         let in_front = Vec::from_iter(page.into_iter().chain(std::iter::from_fn(take)).map(shown));
@@ -61,18 +55,17 @@ pub fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>
     records.map_err(|_| "a step panicked".into())
 }
 
-/// Runs a step. If the step needs the page, first waits until `built` says whether the build passed.
+/// Runs a step, unless it needs the page and `built` says that the build failed.
 fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record) -> Record {
-    let needs_page = matches!(step.lane, Lane::Page | Lane::AfterBuild) && !step.makes_page();
-    if needs_page && !built.wait() {
+    let needs_page = step.lane == Lane::Page && !step.makes_page();
+    if needs_page && built.get() == Some(&false) {
         return Record { name: step.name, seconds: 0.0, result: Err("not run, because the build failed".into()) };
     }
-    // Even after a panic, the other lane must not wait forever.
-    let outcome = catch_unwind(AssertUnwindSafe(run));
+    let record = run();
     if step.makes_page() {
-        built.get_or_init(|| outcome.as_ref().is_ok_and(|record| record.result.is_ok()));
+        built.get_or_init(|| record.result.is_ok());
     }
-    outcome.unwrap_or_else(|panic| resume_unwind(panic))
+    record
 }
 
 /// Runs a step and shows its output live.
