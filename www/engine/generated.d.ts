@@ -87,7 +87,7 @@ export type ActionQuestion = {
   sees: Array<[number, number]>,
   /** If `kind` is `split`, the nodes on other sides that each node considers dead. Empty above 60 nodes. */
   considered_dead: Array<Array<NodeId>>,
-  /** After a heal, a restart or a resume, what each node still believes wrongly. Empty above 60 nodes. */
+  /** After a heal, join, restart or resume, what each node still believes wrongly. Empty above 60 nodes. */
   mistakes: Array<Mistakes>,
   /**
    * If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
@@ -1432,7 +1432,7 @@ export type MindView = {
   /** The node's view of the others, and their view of it. `None` if the protocol has no failure detector. */
   beliefs: BeliefsView | null, };
 
-/** The running peers that one node does not believe to be alive. */
+/** The running peers that one node wrongly suspects or considers dead. */
 export type Mistakes = {
   /** Those that it considers dead. */
   dead: Array<NodeId>,
@@ -1599,7 +1599,10 @@ export type Newcomer = {
   awaits_ring: boolean,
   /** Whether the new node is running and has its part of the ring, but a peer still lists it as joining. */
   awaits_peers: boolean,
-  /** When the running peers on its side of any partition agreed that the new node had joined the ring. */
+  /**
+   * When the last peer stopped listing the new node as joining, in microseconds. Peers that are down, paused or
+   * across a partition do not count.
+   */
   joined_at: number | null,
   /** A member that must agree to the new ring, but is down, paused or cut off. */
   blocker: NodeId | null, };
