@@ -50,7 +50,11 @@ const ANIMATIONS = {
     { buttons: [], until: /took the higher version/ },
   ],
   'free-play': [
-    { buttons: [TITLE, /^Grid/, TITLE, /^1,000/, /^Inject/], from: /\d\d of 1,000 know/, until: /1,000 of 1,000 know/ },
+    {
+      buttons: [TITLE, /^Grid/, TITLE, /^1,000/, /^Inject/],
+      from: /\d{3} of 1,000 know/,
+      until: /1,000 of 1,000 know/,
+    },
     { buttons: [TITLE, /^6\b/, TITLE, /^SWIM/], until: /6 of 6 up/ },
     { drag: [1, 4], buttons: [/^Cut both ways/], until: /ack came through/, frameMs: SLOW_FRAME_MS },
   ],

@@ -25,6 +25,8 @@ const GUIDE_SCALE = 0.6;
 const THUMBNAIL_SCALE = 0.35;
 /** Lets transitions end. */
 const SETTLE_MS = 1200;
+/** This long after it was sent, the editor's message is drawn as lost. */
+const LOSS_DELAY_US = 60_000;
 
 /**
  * @param {Page} page
@@ -57,6 +59,17 @@ async function openVerdict(page) {
   await openLesson(page, 'swim');
   await press(page, words.lesson.leave);
   await page.keyboard.press('s');
+}
+
+/**
+ * Tests the starter program, which fails when a message is lost.
+ * @param {Page} page
+ */
+async function openFailedTest(page) {
+  await page.goto(`${PAGE}#write`);
+  await press(page, words.program.run);
+  await page.getByRole('button', { name: words.stepper.openFailure }).waitFor();
+  await page.waitForTimeout(SETTLE_MS);
 }
 
 /**
@@ -117,17 +130,23 @@ const SCREENS = {
     await page.locator('#views [data-view=sequence]').waitFor();
   },
   async 'images/editor'(page) {
-    await page.goto(`${PAGE}#write`);
-    await press(page, words.program.run);
-    await page.getByRole('button', { name: words.stepper.openFailure }).waitFor();
+    await openFailedTest(page);
+    const timeline = page.getByRole('slider', { name: words.timeline.name });
+    const sentAt = Number(await timeline.inputValue());
+    // The timeline only reaches as far as the run has played.
+    await press(page, words.program.replay);
+    await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    await timeline.fill(String(sentAt + LOSS_DELAY_US));
+    await timeline.blur();
   },
   async 'images/stepper'(page) {
-    await SCREENS['images/editor'](page);
+    await openFailedTest(page);
     await page.getByRole('button', { name: words.stepper.openFailure }).click();
     await page.locator('.debugger [aria-current]').waitFor();
   },
   async 'images/lab'(page) {
-    await page.goto(`${PAGE}?nodes=50`);
+    await page.goto(`${PAGE}?nodes=50&clock=rounds`);
     await awaitStatus(page, 'of 50');
     await page.keyboard.press('q');
     await page.locator('.lab:has(progress[hidden]) .plot svg').waitFor();
