@@ -1,6 +1,7 @@
 // Undo and redo, long rewinds, New run's seed, Replay and the playback speed.
 import words from '../../../www/words/en.js';
 import { dropFile, expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
 const node = (scope, number) => scope.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const undo = (page) => page.locator('#top > [data-action=undo]');
@@ -197,6 +198,8 @@ test('a run without actions is not lost either, and the steps of one setting are
   await page.locator('#set-topology').selectOption('ring');
   await expect(node(page, 2)).not.toHaveText(/Bob/);
   for (const nodes of [4, 5, 6]) {
+    // The button steps from the field's value, which is drawn one frame after the title.
+    await expect(page.locator('#set-nodes')).toHaveValue(String(nodes - 1));
     await page.locator('#set-nodes + button').click();
     await expect(page.locator('#title')).toContainText(`${nodes} nodes`);
   }
@@ -208,6 +211,20 @@ test('a run without actions is not lost either, and the steps of one setting are
   await expect.poll(async () => (await saved(page)).seed).not.toBe(seed);
   await choose(page, words.actions.goBack[0]);
   await expectSaved(page, { nodes: 3, seed });
+});
+
+test('a step of a setting is not lost while the previous step’s run opens', async ({ page }) => {
+  await openRun(page, 'nodes 6');
+  await page.keyboard.press('s');
+  await page.evaluate(holdRequests, ['create']);
+  await page.locator('#set-nodes + button').click();
+  await untilHeld(page, 'create');
+  await expect(page.locator('#set-nodes')).toHaveValue('7');
+  await page.locator('#set-nodes + button').click();
+  await releaseRequests(page, ['create']);
+  await expect(page.locator('#title')).toContainText('8 nodes');
+  await choose(page, words.actions.goBack[0]);
+  await expectSaved(page, { nodes: 6 });
 });
 
 test('Slower and Faster state the speed and its limit, and Esc closes More', async ({ page }) => {

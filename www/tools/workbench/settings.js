@@ -43,6 +43,11 @@ export class Settings {
   #problems = [];
   /** The names of the settings whose change started the run on screen; '' if something else started it. */
   #startedBy = '';
+  /**
+   * Set while a submitted run opens. Resolves to false if the user has gone elsewhere meanwhile.
+   * @type {Promise<boolean> | null}
+   */
+  #opening = null;
 
   /** @param {App} app */
   constructor(app) {
@@ -145,6 +150,8 @@ export class Settings {
 
   /** Somebody wrote or chose a value. @param {string} name @param {string} value */
   async change(name, value) {
+    // A new run clears the waiting changes, so this one must come after it.
+    if (this.#opening && !(await this.#opening)) return;
     // The catalog's lists are only an example of the syntax.
     if (name === 'topology' && shapeOf(value) === 'lists') {
       this.#wanted.delete(name);
@@ -206,7 +213,10 @@ export class Settings {
     const changed = [...this.#wanted.keys()].join();
     // Stepping through a setting's values is one detour, or it would push earlier runs out of the history.
     const isNextStep = changed !== '' && changed === this.#startedBy && !this.#hasHistory;
-    if (await this.#app.fresh(next, !isNextStep)) this.#startedBy = changed;
+    this.#opening = this.#app.fresh(next, !isNextStep).finally(() => {
+      this.#opening = null;
+    });
+    if (await this.#opening) this.#startedBy = changed;
     return true;
   }
 
