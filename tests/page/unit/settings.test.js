@@ -31,7 +31,7 @@ test('a new size scales the opening’s stop rule, but not one that the user cho
       run: { acts: [{ verb: 'inject' }] },
       client: { ask: (_, next) => glue.check(next) },
       currentNavigation: () => ({}),
-      fresh: (next) => Object.assign(app, { setup: next }),
+      fresh: async (next) => Object.assign(app, { setup: next }),
       say() {},
       refresh() {},
     };
