@@ -18,6 +18,11 @@ const BUILD_SETTINGS: [(&str, &str); 2] = [
     ("CARGO_PROFILE_DEV_DEBUG", "0"),
 ];
 
+/// macOS 27 can refuse to load a stripped procedural macro. `Cargo.toml` prevents that in our workspace, and these
+/// settings do in the tools and packages that we install.
+const UNSTRIPPED_MACROS: [(&str, &str); 2] =
+    [("CARGO_PROFILE_DEV_BUILD_OVERRIDE_STRIP", "none"), ("CARGO_PROFILE_RELEASE_BUILD_OVERRIDE_STRIP", "none")];
+
 const CODEGEN_UNITS: &str = "CARGO_PROFILE_DEV_CODEGEN_UNITS";
 
 /// Overrides [`BUILD_SETTINGS`] for repeated small edits, while still sharing the compiled dependencies. It allows more
@@ -82,7 +87,7 @@ impl Shell {
             command.stdout(end()).stderr(end());
         }
         command.current_dir(&self.root).env("PATH", &self.path);
-        command.stdin(Stdio::null()).envs(BUILD_SETTINGS);
+        command.stdin(Stdio::null()).envs(BUILD_SETTINGS).envs(UNSTRIPPED_MACROS);
         command.env(CODEGEN_UNITS, codegen_units(cores()));
         // An inherited value would replace the engine that was checked against the sources.
         command.env_remove("DEV_ENGINE").env_remove("ENGINE_DIR");
