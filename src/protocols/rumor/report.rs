@@ -72,15 +72,17 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
 
     fn captions(&self) -> &'static [Caption] {
         const CAPTIONS: &[Caption] = &[
-            Caption::spreading("Whoever has heard tells another node, picked at random.")
+            Caption::spreading("Once a round, every node that knows tells one other, at random.")
                 .when(&[("mode", "push"), ("fanout", "1")]),
-            Caption::spreading("Whoever has heard tells other nodes, picked at random.").when(&[("mode", "push")]),
+            Caption::spreading("Once a round, every node that knows tells several others, at random.")
+                .when(&[("mode", "push")]),
             Caption::spreading("Each node asks random peers whether they have news.").when(&[("mode", "pull")]),
             Caption::spreading("Each node calls random peers, and both share their news.")
                 .when(&[("mode", "push-pull")]),
-            Caption::neighbors("Whoever has heard tells a neighbor, picked at random.")
+            Caption::neighbors("Once a round, every node that knows tells one neighbor, at random.")
                 .when(&[("mode", "push"), ("fanout", "1")]),
-            Caption::neighbors("Whoever has heard tells neighbors, picked at random.").when(&[("mode", "push")]),
+            Caption::neighbors("Once a round, every node that knows tells neighbors, at random.")
+                .when(&[("mode", "push")]),
             Caption::neighbors("Each node asks random neighbors whether they have news.").when(&[("mode", "pull")]),
             Caption::neighbors("Each node calls random neighbors, and both share their news.")
                 .when(&[("mode", "push-pull")]),

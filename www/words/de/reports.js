@@ -194,17 +194,20 @@ export default {
   'The connection is closed.': 'Die Verbindung ist geschlossen.',
 
   // Captions
-  'Whoever has heard tells another node, picked at random.':
-    'Wer es gehört hat, sagt es einem anderen, zufällig gewählt.',
-  'Whoever has heard tells other nodes, picked at random.': 'Wer es gehört hat, sagt es anderen, zufällig gewählt.',
+  'Once a round, every node that knows tells one other, at random.':
+    'Wer es weiß, sagt es einmal pro Runde zufällig einem anderen.',
+  'Once a round, every node that knows tells several others, at random.':
+    'Wer es weiß, sagt es einmal pro Runde zufällig mehreren anderen.',
   'Each node asks random peers whether they have news.': 'Jeder Knoten fragt zufällige andere nach Neuigkeiten.',
   'Each node calls random peers, and both share their news.':
     'Jeder Knoten tauscht mit zufälligen anderen Neuigkeiten aus.',
   'Each round, every node pushes its data to a random peer.':
     'Jede Runde schickt jeder seine Daten einem zufälligen Knoten.',
   'Each round, every node pulls data from a random peer.': 'Jede Runde holt jeder Daten von einem zufälligen Knoten.',
-  'Whoever has heard tells a neighbor, picked at random.': 'Wer es gehört hat, sagt es einem zufälligen Nachbarn.',
-  'Whoever has heard tells neighbors, picked at random.': 'Wer es gehört hat, sagt es zufälligen Nachbarn.',
+  'Once a round, every node that knows tells one neighbor, at random.':
+    'Wer es weiß, sagt es einmal pro Runde zufällig einem Nachbarn.',
+  'Once a round, every node that knows tells neighbors, at random.':
+    'Wer es weiß, sagt es einmal pro Runde zufällig Nachbarn.',
   'Each node asks random neighbors whether they have news.': 'Jeder Knoten fragt zufällige Nachbarn nach Neuigkeiten.',
   'Each node calls random neighbors, and both share their news.':
     'Jeder Knoten tauscht mit zufälligen Nachbarn Neuigkeiten aus.',
