@@ -6,12 +6,12 @@ use super::released::{fixture, missing_fields};
 struct Release {
     commit: &'static str,
     runs: &'static [&'static str],
-    edge_list: &'static str,
+    edge_list: Option<&'static str>,
     /// How many lines of `commands.txt` write JSON.
     json_commands: usize,
 }
 
-const RELEASES: [Release; 3] = [
+const RELEASES: [Release; 4] = [
     Release {
         commit: "c9f01bf",
         runs: &[
@@ -20,13 +20,13 @@ const RELEASES: [Release; 3] = [
             "cassandra-failed-join.gossip",
             "redis-failed-join.gossip",
         ],
-        edge_list: "friends.csv",
+        edge_list: Some("friends.csv"),
         json_commands: 5,
     },
     Release {
         commit: "60e7824",
         runs: &["cassandra-decommissioned.gossip", "redis-moved.gossip", "value-returned.gossip"],
-        edge_list: "names.csv",
+        edge_list: Some("names.csv"),
         json_commands: 4,
     },
     Release {
@@ -39,14 +39,27 @@ const RELEASES: [Release; 3] = [
             "redis-replaced.gossip",
             "serf-storm.gossip",
         ],
-        edge_list: "ring-under-count.txt",
+        edge_list: Some("ring-under-count.txt"),
         json_commands: 5,
+    },
+    Release {
+        commit: "08d9a35",
+        runs: &[
+            "consul-silent-server.gossip",
+            "consul-unknown-member.gossip",
+            "counter-lost-write.gossip",
+            "dynamo-preset.gossip",
+            "early-restart.gossip",
+            "merkle-depth-10.gossip",
+        ],
+        edge_list: None,
+        json_commands: 3,
     },
 ];
 
 fn lab(release: &Release, name: &str) -> Lab {
     let lab = Lab::new(&format!("{}-{name}", release.commit));
-    for file in release.runs.iter().chain([&release.edge_list]) {
+    for file in release.runs.iter().chain(&release.edge_list) {
         lab.write(file, fixture(release.commit, file));
     }
     lab

@@ -19,6 +19,7 @@ const RELEASES = [
   { commit: 'c9f01bf', corrections: {} },
   { commit: '60e7824', corrections: {} },
   { commit: '00979b8', corrections: {} },
+  { commit: '08d9a35', corrections: {} },
 ];
 
 async function openOtherRun(page) {
@@ -100,6 +101,15 @@ async function reloadWith(page, file, nodes) {
   await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
   await page.reload();
 }
+
+test('the run and the shortcut preference that release 08d9a35 stored come back', async ({ page }) => {
+  const stored = JSON.parse(read('08d9a35/localStorage.json'));
+  await page.addInitScript((items) => Object.assign(localStorage, items), stored);
+  await reloadWith(page, '08d9a35/sessionStorage-dynamo.json', 4);
+  await expect(page.locator('#title')).toContainText('Dynamo');
+  await press(page, words.top.more);
+  await expect(page.locator('[data-action=shortcuts]')).toHaveAttribute('aria-pressed', 'false');
+});
 
 test('the run that release 00979b8 kept for a reload comes back', async ({ page }) => {
   await reloadWith(page, '00979b8/sessionStorage.json', 6);

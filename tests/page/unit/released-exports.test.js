@@ -16,6 +16,7 @@ const RELEASES = [
   'c9f01bf',
   '60e7824',
   '00979b8',
+  '08d9a35',
 ];
 
 const read = (path) => readFileSync(new URL(`../../fixtures/released/${path}`, import.meta.url), 'utf8');
