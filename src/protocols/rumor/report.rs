@@ -74,12 +74,12 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
         const CAPTIONS: &[Caption] = &[
             Caption::spreading("Once a round, every node that knows tells one other, at random.")
                 .when(&[("mode", "push"), ("fanout", "1")]),
-            Caption::spreading("Once a round, every node that knows tells several others, at random.")
+            Caption::spreading("Once a round, every node that knows tells others, at random.")
                 .when(&[("mode", "push")]),
             Caption::spreading("Each node asks random peers whether they have news.").when(&[("mode", "pull")]),
             Caption::spreading("Each node calls random peers, and both share their news.")
                 .when(&[("mode", "push-pull")]),
-            Caption::neighbors("Once a round, every node that knows tells one neighbor, at random.")
+            Caption::neighbors("Once a round, every node that knows tells a neighbor, at random.")
                 .when(&[("mode", "push"), ("fanout", "1")]),
             Caption::neighbors("Once a round, every node that knows tells neighbors, at random.")
                 .when(&[("mode", "push")]),

@@ -196,7 +196,7 @@ export default {
   // Captions
   'Once a round, every node that knows tells one other, at random.':
     'Wer es weiß, sagt es einmal pro Runde zufällig einem anderen.',
-  'Once a round, every node that knows tells several others, at random.':
+  'Once a round, every node that knows tells others, at random.':
     'Wer es weiß, sagt es einmal pro Runde zufällig mehreren anderen.',
   'Each node asks random peers whether they have news.': 'Jeder Knoten fragt zufällige andere nach Neuigkeiten.',
   'Each node calls random peers, and both share their news.':
@@ -204,7 +204,7 @@ export default {
   'Each round, every node pushes its data to a random peer.':
     'Jede Runde schickt jeder seine Daten einem zufälligen Knoten.',
   'Each round, every node pulls data from a random peer.': 'Jede Runde holt jeder Daten von einem zufälligen Knoten.',
-  'Once a round, every node that knows tells one neighbor, at random.':
+  'Once a round, every node that knows tells a neighbor, at random.':
     'Wer es weiß, sagt es einmal pro Runde zufällig einem Nachbarn.',
   'Once a round, every node that knows tells neighbors, at random.':
     'Wer es weiß, sagt es einmal pro Runde zufällig Nachbarn.',

@@ -196,7 +196,7 @@ export default {
   // Captions
   'Once a round, every node that knows tells one other, at random.':
     'Una vez por ronda, quien lo sabe se lo cuenta a otro al azar.',
-  'Once a round, every node that knows tells several others, at random.':
+  'Once a round, every node that knows tells others, at random.':
     'Una vez por ronda, quien lo sabe se lo cuenta a varios al azar.',
   'Each node asks random peers whether they have news.': 'Cada nodo pregunta a otros, al azar, si tienen novedades.',
   'Each node calls random peers, and both share their news.':
@@ -204,7 +204,7 @@ export default {
   'Each round, every node pushes its data to a random peer.':
     'En cada ronda, cada nodo envía sus datos a otro al azar.',
   'Each round, every node pulls data from a random peer.': 'En cada ronda, cada nodo pide datos a otro al azar.',
-  'Once a round, every node that knows tells one neighbor, at random.':
+  'Once a round, every node that knows tells a neighbor, at random.':
     'Una vez por ronda, quien lo sabe se lo cuenta a un vecino al azar.',
   'Once a round, every node that knows tells neighbors, at random.':
     'Una vez por ronda, quien lo sabe se lo cuenta a vecinos al azar.',
