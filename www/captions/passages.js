@@ -67,7 +67,7 @@ function waitPassages({ waiting }, { steps, round }) {
   if (end.id === 'committed') return [];
   if (end.id !== 'settled') return [{ id: 'wait', from: end.at + MAX_CAPTION_AGE_US, text: '' }];
   if (round || last.id === 'replied' || end.at - last.at < LONG_WAIT_US) return [];
-  return [{ id: 'wait', from: last.at + NEWS_US, text: words.steps.longWait }];
+  return [{ id: 'wait', from: last.at + NEWS_US, text: '' }];
 }
 
 /**

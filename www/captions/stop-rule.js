@@ -1,6 +1,6 @@
 /** Why a node has or lacks a rumor under a stop rule, for the opening and for free play. */
 import { lastActionAt } from '../engine/acts.js';
-import { NODE } from '../engine/frame.js';
+import { NODE, tellerOf } from '../engine/frame.js';
 import { dotsIn } from '../stage/stop-rule.js';
 import { words } from '../words/words.js';
 
@@ -33,8 +33,13 @@ export function restartableInTime({ run: { shown }, stage }) {
  */
 export function caughtUpText({ shown, acts }) {
   const actedAt = lastActionAt(acts, shown.now);
-  const nodes = shown.rumor?.caught_up.flatMap(([node, at]) => (at > actedAt ? node : [])) ?? [];
-  return nodes.length > 0 ? words.story.caughtUp(nodes, shown.watched_name ?? '') : '';
+  const caughtUp = shown.rumor?.caught_up.filter(([, at]) => at > actedAt) ?? [];
+  if (caughtUp.length === 0) return '';
+  const [[node, at]] = caughtUp;
+  // The frame names only a node's first teller, and one that restarted empty hears the update twice.
+  const teller = caughtUp.length === 1 && shown.heard_at[node - 1] === at ? tellerOf(shown, node) : 0;
+  const nodes = caughtUp.map(([id]) => id);
+  return words.story.caughtUp(nodes, shown.watched_name ?? '', teller);
 }
 
 /**

@@ -96,3 +96,12 @@ export function heardLast(frame) {
   const last = latestRound(frame);
   return last === 0 ? 0 : frame.heard_round.lastIndexOf(last) + 1;
 }
+
+/**
+ * Returns who first told a node the watched update, or 0 if it wrote that itself or lacks it.
+ * @param {import('./types.js').Frame} frame
+ * @param {number} node
+ */
+export function tellerOf({ parent, state }, node) {
+  return state[node - 1] & NODE.KNOWS && parent[node - 1] !== node ? (parent[node - 1] ?? 0) : 0;
+}

@@ -48,7 +48,7 @@ export class Speech {
   /** @param {Track | null} track Null while no step is on screen. */
   update(track) {
     const text = track ? speechOf(track) : '';
-    if (text !== this.#spoken) announce(text);
+    if (text !== this.#spoken) announce('lesson', text);
     this.#spoken = text;
   }
 }

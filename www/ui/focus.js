@@ -1,4 +1,5 @@
 /** Keeps the focus from falling to the page body when the control that had it disappears or is disabled. */
+import { announceCaption } from './announcer.js';
 import { byId } from './dom.js';
 import { isZoomed } from './zoom.js';
 
@@ -37,8 +38,8 @@ const isUsable = (element) =>
  */
 function focusNeutral(path) {
   const dialog = path.find((target) => target instanceof HTMLDialogElement && target.open);
-  // A new caption would be spoken twice: as news, and for taking the focus. The next one is live again.
-  if (!dialog && !isPointing) byId('sentence').setAttribute('aria-live', 'off');
+  // A new caption would be spoken twice: as news, and for taking the focus.
+  if (!dialog && !isPointing) announceCaption('');
   /** @type {HTMLElement} */ (dialog ?? byId('sentence')).focus({ preventScroll: true });
 }
 

@@ -3,7 +3,7 @@
  * Read `words` when something is drawn, not when a module is loaded: the language may change.
  */
 import { accurateIn } from '../engine/estimates.js';
-import { BELIEF, NODE, absentIn, classOf, downIn, isUp } from '../engine/frame.js';
+import { BELIEF, NODE, absentIn, classOf, downIn, isUp, tellerOf } from '../engine/frame.js';
 import { currentRound } from '../engine/rounds.js';
 import en from './en.js';
 import { withFallback } from './fallback.js';
@@ -180,6 +180,8 @@ export function nodeName(frame, node, view, name = '') {
   if (frame.updates > 0 && !(state & NODE.ABSENT)) parts.push(knowledge(state));
   if (frame.believes) parts.push(...standing(frame, node - 1));
   if (view) parts.push(...contents(view));
+  const teller = tellerOf(frame, node);
+  if (teller) parts.push(words.about.heardFrom(teller));
   return parts.join(', ');
 }
 

@@ -33,7 +33,7 @@ export function recordAnnouncements() {
       (target.closest ? target : target.parentElement)?.closest('[aria-live]'),
     );
     for (const region of new Set(regions)) {
-      if (region?.ariaLive === 'polite') window.announced.push(region.textContent);
+      if (region?.ariaLive === 'polite' && region.textContent) window.announced.push(region.textContent);
     }
   }).observe(document.body, { childList: true, characterData: true, subtree: true });
 }

@@ -9,7 +9,7 @@ const caption = (page) => page.getByRole('heading', { level: 1 });
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const action = (page, name) => page.locator(`[data-action=${name}]:visible`);
 const node = (page, id) => page.locator(`.handle[data-node="${id}"]`);
-const announcer = (page) => page.locator('#announcer');
+const announcer = (page) => page.locator('#spoken-lesson');
 
 test('the opening announces each caption once, and no status line', async ({ page }) => {
   await speedUpClock(page);
@@ -86,7 +86,7 @@ test('a new system and a dialog announce themselves', async ({ page }) => {
   await openRun(page, 'protocol swim\nnodes 6');
   await page.keyboard.press(';');
   await button(page, 'Serf').press('Enter');
-  await expect(announcer(page)).toHaveText('Serf, 6 nodes');
+  await expect(page.locator('#spoken-system')).toHaveText('Serf, 6 nodes');
   await button(page, words.top.more).press('Enter');
   await action(page, 'help').press('Enter');
   await expect(page.locator('dialog[open] [aria-live]')).toHaveText(words.dialogOpened(words.help.title, ''));

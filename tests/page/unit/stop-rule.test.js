@@ -31,7 +31,7 @@ test('the caption says when the gossip has died down, which it never does withou
 test('only a restarted node that heard the rumor itself is said to have been early', async () => {
   assert.match(
     await captionAt(`${RULE}; ${EXERCISE}; at 11s restart 3`, 30),
-    /^Node 3 caught up: the others were still spreading sushi\./,
+    /^Node 3 caught up: node \d was still spreading sushi\./,
   );
   const repaired = `${RULE}; ${EXERCISE}; at 20s anti-entropy on; at 25s restart 3`;
   assert.match(await captionAt(repaired, 90), /All six say sushi\.$/);
@@ -55,10 +55,7 @@ test('the line explains the dots where they are legible, and otherwise counts th
   const inject = 'at 0.5s inject 1 pizza';
   assert.equal(lineOf(`nodes 12; ${RULE}; ${inject}`, 1), 'sends left: each node stops after 8');
   assert.equal(lineOf(`nodes 4; ${RULE}; ${inject}`, 1, STAGES.phone), 'sends left: each node stops after 8');
-  assert.equal(
-    lineOf(`nodes 1000; ${RULE}; ${inject}`, 1),
-    '2 nodes are spreading pizza; each node stops after 8 sends',
-  );
+  assert.equal(lineOf(`nodes 1000; ${RULE}; ${inject}`, 1), '2 nodes are spreading pizza (limit: 8 sends per node)');
   assert.equal(lineOf(`nodes 4; set stop coin; set clock rounds; ${inject}`, 1), '2 nodes are spreading pizza');
   assert.equal(lineOf(`nodes 4; ${inject}`, 1), undefined);
 });

@@ -4,7 +4,7 @@ import { FATE, NODE } from '../../../www/engine/frame.js';
 import { fateSentence } from '../../../www/tools/workbench/fate.js';
 import { bytes, headline, nodeName, pace, seconds, spokenOf, statusSentence, words } from '../../../www/words/words.js';
 
-const frame = (changes) => ({ round: 6.7, nodes: 1000, up: 997, knows: 812, updates: 1, state: new Uint8Array(), estimates: [], ...changes });
+const frame = (changes) => ({ round: 6.7, nodes: 1000, up: 997, knows: 812, updates: 1, state: new Uint8Array(), estimates: [], parent: [], ...changes });
 
 test('the live region states round, news and losses', () => {
   assert.equal(statusSentence(frame({})), 'round 6: 812 of 997 know, 3 down out of 1,000 nodes');

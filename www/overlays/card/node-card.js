@@ -1,6 +1,7 @@
 /** The card of one node, or of several. */
 import { isAbsent, isDown, isPaused, isRunning, isUp } from '../../actions/targets.js';
 import { namesOf } from '../../engine/acts.js';
+import { classOf } from '../../engine/frame.js';
 import { receivedRounds } from '../../engine/rounds.js';
 import { rumorIn } from '../../stage/stop-rule.js';
 import { named } from '../../ui/ui.js';
@@ -91,7 +92,8 @@ async function describeNode(app, { run, client, stage }, node) {
   const isEmpty = stage.scene?.question?.store ? card.rows.every((row) => row.section !== 'data') : facts.length === 0;
   const stopped = isAbsent(state[node - 1]) ? 'notThere' : isUp(state[node - 1]) ? 'frozen' : 'down';
   const limit = updates > 0 && rumorIn({ frame: run.shown, view })?.send_limit;
-  const whySends = limit ? words.stopRule.reason(limit, run.shown.nodes) : '';
+  const isRepaired = classOf(state[node - 1]) === 'repaired';
+  const whySends = !limit ? '' : isRepaired ? words.stopRule.repaired : words.stopRule.reason(limit, run.shown.nodes);
   const togglePath = () => {
     view.followed = view.followed === node ? 0 : node;
   };

@@ -2,7 +2,7 @@
  * Moves the clock through one question. What is known ahead plays by its schedule. Beyond that, as in a large cluster,
  * the pacer can only react: it holds each step when it appears, and speeds up for as long as nothing happens.
  */
-import { readingMs } from '../../captions/passages.js';
+import { Reader } from '../../captions/reader.js';
 import { settlesAgain } from '../../engine/answer-summary.js';
 import { isSettled } from '../../engine/questions.js';
 import { MAX_NARRATED_NODES } from '../../stage/transit.js';
@@ -72,8 +72,8 @@ export class Pacer {
    * @type {{ at: number, ms: number, endsCaption?: boolean }}
    */
   #hold = { at: -1, ms: 0 };
-  #caption = '';
-  #unreadMs = 0;
+  /** A passage can last a microsecond, so this cannot wait for the session's reader to see it painted. */
+  #reader = new Reader();
   /** @type {{ key: string, legs: import('./schedule.js').Leg[] } | null} */
   #schedule = null;
   /**
@@ -102,7 +102,7 @@ export class Pacer {
    */
   release(clock) {
     if (this.#hold.at === clock) this.#hold = { at: -1, ms: 0 };
-    this.#unreadMs = 0;
+    this.#reader.finish();
   }
 
   /**
@@ -113,17 +113,17 @@ export class Pacer {
    */
   move(moment, ms) {
     const { frame, question, clock, caption } = moment;
-    if (caption !== this.#caption) [this.#caption, this.#unreadMs] = [caption, readingMs(caption)];
-    this.#unreadMs -= ms;
+    this.#reader.see(caption);
+    this.#reader.pass(ms);
     const summary = frame.summaries?.[question.id];
     const isOpenEnded = !isSettled(question) && !isCutTold(moment) && (summary?.settledAt ?? -1) < frame.now;
     this.#watchedMs = isSettled(question) ? 0 : this.#watchedMs + ms;
-    this.isOverdue = isOpenEnded && this.#watchedMs >= OVERDUE_MS && (this.isOverdue || this.#unreadMs <= 0);
+    this.isOverdue = isOpenEnded && this.#watchedMs >= OVERDUE_MS && (this.isOverdue || this.#reader.isRead);
     if (summary) this.#read(summary, moment);
     if (this.#hold.at === clock) {
       if (frame.now >= clock) this.#hold.ms -= ms;
       const isCaptionEnding = isSettled(question) ? settlesAgain(summary, frame.now) : this.#hold.endsCaption;
-      if (this.#hold.ms >= 0 || (isCaptionEnding && this.#unreadMs > 0)) return { clock, tempo: 1 };
+      if (this.#hold.ms >= 0 || (isCaptionEnding && !this.#reader.isRead)) return { clock, tempo: 1 };
     }
     return this.#followSchedule(moment, ms) ?? (isOpenEnded ? this.#hurry(moment, ms) : undefined);
   }
@@ -157,7 +157,7 @@ export class Pacer {
     } else if (key !== this.#schedule?.key) {
       // The schedule gives the action its time.
       if (clock === narrative.steps[0].at) this.#hold = { at: clock, ms: 0 };
-      this.#schedule = { key, legs: scheduleOf(summary, narrative, speed, moment.readings(this.#unreadMs)) };
+      this.#schedule = { key, legs: scheduleOf(summary, narrative, speed, moment.readings(this.#reader.unreadMs)) };
     }
   }
 

@@ -166,6 +166,17 @@ const shifted = (points, distance) =>
   });
 
 /**
+ * Returns a parallel path, on the side away from the opposite direction's lane.
+ * @param {Path} path
+ * @param {number} distance
+ * @returns {Path}
+ */
+export function outerLane(path, distance) {
+  const points = Array.from({ length: POINTS }, (_, i) => pointAt(path, i / (POINTS - 1)));
+  return Float32Array.from(shifted(points, -distance).flatMap(({ x, y }) => [x, y]));
+}
+
+/**
  * @param {readonly number[]} line As x1, y1, x2, y2.
  * @returns {Path}
  */

@@ -57,7 +57,7 @@ export default (app) => {
     system = `${shortLabel(app.protocol)}, ${words.nodes(app.run.shown.nodes)}`;
     const isNews = previous !== '' && system !== previous && app.session.isIn('free');
     // A screen reader has already read a title that has the focus.
-    if (isNews && !host.contains(document.activeElement)) announce(system);
+    if (isNews && !host.contains(document.activeElement)) announce('system', system);
   }
 
   return {

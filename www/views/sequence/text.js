@@ -163,6 +163,19 @@ function reasonText({ claim, events }) {
 }
 
 /**
+ * Says that anti-entropy delivered the update in question, or returns ''. Its messages' names do not show that.
+ * @param {Explanation} explanation
+ */
+function repairText({ claim, events }) {
+  const learned = events.findLast(({ kind, node }) => kind === 'learn' && node === claim.node);
+  const arrival = events[learned?.cause ?? -1];
+  const send = events[arrival?.cause ?? -1];
+  // Replication and schema pushes are drawn as repairs too.
+  const isAntiEntropy = send?.message?.shape === 'repair' && send.name === 'state';
+  return isAntiEntropy ? words.sequence.reasons.repaired(claim.node, send.node) : '';
+}
+
+/**
  * Names the last message between an accuser and the accused that TCP still held or was resending at the verdict.
  * @param {LinkedEvent[]} events A chain that explains an accusation.
  */
@@ -194,5 +207,5 @@ export function footnote(explanation, isEmpty) {
   if (attempts > 0) return say.attempts(claim.node, attempts);
   if (claim.stale && claim.about.value !== undefined) return say.noAttempts(claim.node);
   if (claim.stale && claim.belief === 'alive') return say.unnoticed(claim.node);
-  return events.length === 0 ? say.initial(claim.node) : reasonText(explanation);
+  return events.length === 0 ? say.initial(claim.node) : reasonText(explanation) || repairText(explanation);
 }

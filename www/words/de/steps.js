@@ -277,7 +277,6 @@ export const steps = {
       left: (node) => `${node} ist ausgetreten`,
     },
   },
-  longWait: 'Der Rest dauert länger.',
   due: 'bei nächster Prüfung fällig',
   isSilent: (node) => `${node} schweigt`,
   lastHeartbeat: (counter) => (counter > 0 ? `letzter Heartbeat: #${counter}` : 'noch kein Heartbeat'),

@@ -12,10 +12,12 @@ const sends = (number) => plural(number, { one: '# Sendung', other: '# Sendungen
 export const stopRule = {
   sendsLeft: (left) => `noch ${sends(left)}`,
   legend: (limit) => [`übrige Sendungen: Jeder stoppt nach ${limit}`, 'übrige Sendungen'],
-  noneLeft: (limit) => [`Keine Sendung übrig: Jeder stoppt nach ${limit}`, 'Keine Sendung übrig'],
+  noneLeft: (limit) => [`Keine Sendung übrig (Limit: ${limit} pro Knoten)`, 'Keine Sendung übrig'],
   hurried: 'Zeitraffer: Alle Lebenden wissen es',
   reason: (limit, nodes) =>
-    `Kein Knoten weiß, wer es schon gehört hat, also sendet jeder ${count(limit)}-mal: zusammen bis zu ${sends(limit * nodes)} pro Update. Bei weniger gehen mehr Knoten leer aus.`,
+    `Kein Knoten weiß, wer es schon gehört hat, also sendet jeder bis zu ${count(limit)}-mal: zusammen ${sends(limit * nodes)} pro Update. Bei weniger gehen mehr Knoten leer aus.`,
+  limit: (limit) => `Jeder Knoten stoppt nach ${sends(limit)}.`,
+  repaired: 'Dieser Knoten bekam den Wert durch Anti-Entropie und verbreitet ihn nicht.',
   inFlight: 'Letzte Nachrichten sind noch unterwegs',
   spreaders(nodes, update, limit) {
     const who =
@@ -23,7 +25,7 @@ export const stopRule = {
     const full = `${who} ${quote(update)}`;
     const short = nodes === 0 ? 'Keiner sendet' : plural(nodes, { one: '# sendet', other: '# senden' });
     if (limit === null) return [full, short];
-    return [`${full}; jeder stoppt nach ${sends(limit)}`, `${short}; Stopp nach je ${sends(limit)}`, short];
+    return [`${full} (Limit: ${sends(limit)} pro Knoten)`, `${short} (Limit: je ${sends(limit)})`, short];
   },
   antiEntropy: (interval) => [
     `Anti-Entropie: Jeder Knoten gleicht sich alle ${interval} mit einem zufälligen anderen ab, auch ohne Änderung`,

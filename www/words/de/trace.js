@@ -51,6 +51,8 @@ export const sequence = {
     /** @type {Phrase} */
     disconnected: (node, peer) => `Knoten ${node} verlor die Verbindung zu Knoten ${peer}.`,
     /** @type {Phrase} */
+    repaired: (node, peer) => `Anti-Entropie brachte es von Knoten ${peer} zu Knoten ${node}.`,
+    /** @type {Phrase} */
     unanswered: (node, peer) => `Knoten ${node} bekam von Knoten ${peer} nicht rechtzeitig Antwort.`,
     /** @type {Phrase} */
     silent: (node, peer) => `Knoten ${node} hörte zu lange nichts Neues von Knoten ${peer}.`,

@@ -282,7 +282,6 @@ export const steps = {
       left: (node) => `${node} left`,
     },
   },
-  longWait: 'The rest takes longer.',
   due: 'expires at next check',
   isSilent: (/** @type {number} */ node) => `${node} is silent`,
   lastHeartbeat: (/** @type {number} */ counter) => (counter > 0 ? `last heartbeat: #${counter}` : 'no heartbeat yet'),

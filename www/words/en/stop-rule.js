@@ -14,11 +14,14 @@ export const stopRule = {
   /** @type {(limit: number) => string[]} */
   legend: (limit) => [`sends left: each node stops after ${limit}`, 'sends left'],
   /** @type {(limit: number) => string[]} */
-  noneLeft: (limit) => [`No sends left: each node stops after ${limit}`, 'No sends left'],
+  noneLeft: (limit) => [`No sends left (limit: ${limit} per node)`, 'No sends left'],
   hurried: 'fast-forward: every live node has heard',
+  /** @type {(limit: number) => string} */
+  limit: (limit) => `Each node stops after ${sends(limit)}.`,
   /** @type {(limit: number, nodes: number) => string} */
   reason: (limit, nodes) =>
-    `A node cannot tell who has heard, so each makes ${sends(limit)}: up to ${count(limit * nodes)} in all, per update. Fewer sends miss more nodes.`,
+    `A node cannot tell who has heard, so each makes up to ${sends(limit)} per update, or ${count(limit * nodes)} in all. Fewer sends miss more nodes.`,
+  repaired: 'This node got the value through anti-entropy, and is not spreading it.',
   inFlight: 'The last messages are still in flight',
   /** @type {(nodes: number, update: string, limit: number | null) => string[]} */
   spreaders(nodes, update, limit) {
@@ -26,7 +29,7 @@ export const stopRule = {
     const full = `${who} spreading ${quote(update)}`;
     const short = `${nodes === 0 ? 'None' : count(nodes)} spreading`;
     if (limit === null) return [full, short];
-    return [`${full}; each node stops after ${sends(limit)}`, `${short}; each stops after ${sends(limit)}`, short];
+    return [`${full} (limit: ${sends(limit)} per node)`, `${short} (limit: ${sends(limit)} each)`, short];
   },
   /** @type {(interval: string) => string[]} */
   antiEntropy: (interval) => [

@@ -50,6 +50,8 @@ export const sequence = {
     /** @type {Phrase} */
     disconnected: (node, peer) => `Node ${node} lost its connection to node ${peer}.`,
     /** @type {Phrase} */
+    repaired: (node, peer) => `Anti-entropy brought it from node ${peer} to node ${node}.`,
+    /** @type {Phrase} */
     unanswered: (node, peer) => `Node ${node} got no answer from node ${peer} in time.`,
     /** @type {Phrase} */
     silent: (node, peer) => `Node ${node} had no news of node ${peer} for too long.`,

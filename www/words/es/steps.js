@@ -281,7 +281,6 @@ export const steps = {
       left: (node) => `${node} se retiró`,
     },
   },
-  longWait: 'El resto tarda más.',
   due: 'vence en la próxima revisión',
   isSilent: (node) => `${node} calla`,
   lastHeartbeat: (counter) => (counter > 0 ? `último latido: #${counter}` : 'aún sin latidos'),

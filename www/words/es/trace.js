@@ -51,6 +51,8 @@ export const sequence = {
     /** @type {Phrase} */
     disconnected: (node, peer) => `El nodo ${node} perdió la conexión con el nodo ${peer}.`,
     /** @type {Phrase} */
+    repaired: (node, peer) => `La antientropía lo llevó del nodo ${peer} al nodo ${node}.`,
+    /** @type {Phrase} */
     unanswered: (node, peer) => `El nodo ${node} no recibió respuesta del nodo ${peer} a tiempo.`,
     /** @type {Phrase} */
     silent: (node, peer) => `El nodo ${node} pasó demasiado tiempo sin noticias del nodo ${peer}.`,
