@@ -14,7 +14,7 @@ import { FATE, fateOf } from './frame.js';
  * @property {{ node: number, rows?: RowSelector[], isCard?: boolean }[]} shown The rows on each card or tag. Default:
  *   the node's data.
  * @property {readonly { node: number, id: string }[]} tallies
- * @property {{ node: number, subject?: number }[] | null} beliefs Whose beliefs are shown and about whom; null for all.
+ * @property {{ node?: number, subject?: number }[] | null} beliefs Whose beliefs are shown and about whom; null for all.
  */
 /** @typedef {(engine: Workshop) => (from: number) => Frame} ReaderOf Reads frames as the stage needs them. */
 /**
@@ -101,7 +101,7 @@ function changesIn(engine, query) {
   engine.advance(Math.max(until, ...engine.frame(until).arrives_at), MAX_EVENTS);
   const events = traceOf(engine, since);
   const isShown = (/** @type {{ node: number, peer: number }} */ { node, peer }) =>
-    beliefs?.some((one) => one.node === node && (one.subject ?? peer) === peer) ?? true;
+    beliefs?.some((one) => (one.node ?? node) === node && (one.subject ?? peer) === peer) ?? true;
   return events && changesOf(events, since, isShown, rowWatcher(engine, query));
 }
 

@@ -439,7 +439,7 @@ export class Lessons {
     const strayed = track?.strayed ?? false;
     const { view, run } = this.#app;
     const lacksPlace = strayed && view.places && !(run.shown.nodes in view.places); // A node was added.
-    if ((strayed && !this.#strayed) || lacksPlace) view.unstage(run.shown.nodes);
+    if ((strayed && !this.#strayed && !this.turn.isOn) || lacksPlace) view.unstage(run.shown.nodes);
     if (track && !strayed && this.#locale !== words.locale) this.#view(track.view);
     this.#locale = words.locale;
     this.#strayed = strayed;

@@ -79,6 +79,15 @@ export class Track {
     return { ...view, labels: Object.fromEntries(labels), since, step: this.#stagedStep() };
   }
 
+  /** What the task keeps of the step that it starts from. */
+  get taskView() {
+    const { steps, view, nextFrom, nextView } = this.lesson;
+    const step = steps.find(({ name }) => name === nextFrom) ?? this.step;
+    const { places, upright } = { ...view, ...step.view };
+    const all = { places: { ...places, ...nextView?.places }, upright: upright ? { ...upright, ...nextView?.upright } : null };
+    return { ...nextView, ...all, labels: wordsOf(this.lesson).labels ?? {} };
+  }
+
   /** @returns {import('../stage/staging.js').StagedStep} */
   #stagedStep() {
     const { lesson, step, place, isLast } = this;

@@ -1,4 +1,5 @@
 /** “Your turn”: a finished lesson hands over the controls, and keeps its task and the next lesson on screen. */
+import { fitsStraightWall, sidesOf } from '../stage/layout/sides.js';
 import { isTouchDevice } from '../ui/pointer.js';
 import { showViews } from '../views/stage-views.js';
 import { words } from '../words/words.js';
@@ -6,6 +7,19 @@ import { filled, wordsOf } from './takes.js';
 import { kindsOf, resolveSpec } from './view-specs.js';
 
 /** @import { Track } from './track.js' */
+
+/** @param {import('../app.js').App} app */
+const clusterOf = ({ run, setup }) => `${run.shown.nodes} ${setup.topology}`;
+
+/**
+ * Returns whether placed nodes leave no way for a partition's wall. The stage's own layout regroups them.
+ * @param {import('../app.js').App} app
+ */
+function lacksWall({ run, stage }) {
+  const layout = stage.scene?.layout.target ?? stage.scene?.layout;
+  const { sides } = sidesOf(run.cuts, run.shown.nodes);
+  return layout?.isPlaced && new Set(sides).size > 1 && !fitsStraightWall(layout, sides);
+}
 
 export class Turn {
   #app;
@@ -19,6 +33,9 @@ export class Turn {
   #awaitsSlider = false;
   /** The system that the task is about. */
   #protocol = '';
+  /** The size and shape that the lesson's picture is for. */
+  #cluster = '';
+  #keepsPicture = false;
 
   /**
    * @param {import('../app.js').App} app
@@ -43,7 +60,9 @@ export class Turn {
     const { run, view } = this.#app;
     // One node's view and a chosen line of the story need their own captions.
     if (view.eyes || view.picked) return '';
-    return view.turnStart !== null && run.acts.length === view.lessonActs ? this.task : '';
+    // The run's captions need a stage that shows its questions.
+    const isDue = run.acts.length === view.lessonActs || this.#views || view.color === 'plain';
+    return view.turnStart !== null && isDue ? this.task : '';
   }
 
   /** Opens the place where the task can be done. */
@@ -83,6 +102,8 @@ export class Turn {
     else if (!(await app.open(setup, { paused: true, isDetour: false }))) return;
     this.#track = track;
     this.#protocol = app.setup.protocol;
+    this.#cluster = clusterOf(app);
+    this.#keepPicture();
     if (needsOwnRun) app.view.lessonCommands = app.run.history.commands;
     app.view.turnStart = needsOwnRun ? at : app.run.shown.now;
     app.refresh();
@@ -98,15 +119,34 @@ export class Turn {
     else if (this.#awaitsSlider) this.#focusSlider();
     this.#app.view.hasTask = this.task !== '';
     this.#showViews();
+    this.#keepPicture();
+  }
+
+  /** Keeps the lesson's picture, also in a new run, until the user chooses another cluster or arrangement. */
+  #keepPicture() {
+    const { view, session, run } = this.#app;
+    if (!session.isIn('free')) return;
+    if (lacksWall(this.#app)) this.#cluster = '';
+    const isSame = view.arrange === 'usual' && clusterOf(this.#app) === this.#cluster;
+    const picture = isSame ? this.#track?.taskView : undefined;
+    // Free play hides no node.
+    const fits = Object.keys(picture?.places ?? {}).length === run.shown.nodes;
+    if (fits && !view.places) Object.assign(view, picture);
+    else if (!fits && this.#keepsPicture) view.stage({ arrange: view.arrange });
+    this.#keepsPicture = fits;
   }
 
   /** Tools that change the settings need the stage, and the task's views may not suit their runs. */
+  get #views() {
+    const { view, session } = this.#app;
+    const isWanted = view.turnStart !== null && !session.modes.has('what-if', 'workbench', 'compare');
+    return isWanted ? this.#track?.lesson.nextShow : undefined;
+  }
+
   #showViews() {
     const track = this.#track;
-    const { view, session } = this.#app;
-    const isWanted = track && view.turnStart !== null && !session.modes.has('what-if', 'workbench', 'compare');
-    const views = isWanted && track.lesson.nextShow?.map((spec) => resolveSpec(spec, track));
-    showViews(this.#app, 'turn', views ? { views, kinds: kindsOf(track.lesson) } : null);
+    const views = track && this.#views?.map((spec) => resolveSpec(spec, track));
+    showViews(this.#app, 'turn', track && views ? { views, kinds: kindsOf(track.lesson) } : null);
   }
 
   get #showsWhatIf() {

@@ -269,6 +269,8 @@ export interface Lesson {
   nextIn?: 'slider' | 'program';
   /** The step at whose end a task in free play starts. Default: the last. */
   nextFrom?: string;
+  /** A task keeps that step's `places`. This adds those of hidden nodes, and the marks that the task asks about. */
+  nextView?: StageView;
   /** Replaces the stage during a task in free play, if the stage cannot show its result. */
   nextShow?: ViewSpec[];
   /** For the author of a Markdown lesson; never projected. */

@@ -5,7 +5,6 @@ import { stateWord, words } from '../words/words.js';
 import { accusesLiveNodes, facesOf, mistakeOf } from './beliefs.js';
 import { LOOKS, sorting } from './colors.js';
 import { answerLines, answerText, countLabels } from './question.js';
-import { FILLS } from './visual-language.js';
 
 /** @import { Coloring, Look } from './colors.js' */
 
@@ -20,12 +19,10 @@ const CHECKING = { ...LOOKS.empty, ink: 'knows', edge: 'knows' };
 /** A paused node that is counted must stay blue. @type {Look} */
 const PAUSED_YES = { ...LOOKS.knows, paused: true };
 
-/** A false verdict must not have the color of knowing. @type {Look} */
-const VERDICT = { ...FILLS.verdict, dot: FILLS.verdict.edge, size: 1 };
 /** @type {Look} */
-const PAUSED_VERDICT = { ...VERDICT, paused: true };
+const PAUSED_VERDICT = { ...LOOKS.verdict, paused: true };
 /** Copies, because the legend counts nodes by the identity of their look. */
-const MISTAKE_LOOKS = { dead: { ...VERDICT }, suspect: { ...LOOKS.doubt } };
+const MISTAKE_LOOKS = { dead: { ...LOOKS.verdict }, suspect: { ...LOOKS.doubt } };
 
 /** During a lookup or a rolling restart, an earlier update must not color the nodes. */
 export const RUNNING = sorting({
@@ -45,7 +42,9 @@ const colorings = new WeakMap();
  */
 export function answerColoring(question) {
   const { answers } = question;
-  const [yesLook, pausedYesLook] = accusesLiveNodes(question) ? [VERDICT, PAUSED_VERDICT] : [LOOKS.knows, PAUSED_YES];
+  const [yesLook, pausedYesLook] = accusesLiveNodes(question)
+    ? [LOOKS.verdict, PAUSED_VERDICT]
+    : [LOOKS.knows, PAUSED_YES];
   const coloring =
     colorings.get(question) ??
     sorting({

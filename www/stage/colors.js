@@ -30,15 +30,18 @@ import { FILLS } from './visual-language.js';
  * @property {(frame: Frame, index: number, clock: number) => Look} look
  * @property {(frame: Frame, index: number) => string} word  Inside the disc.
  * @property {(frame: Frame, index: number) => string[] | null} [lines]  Replace the word. With null, a disc shows what its node holds.
+ * @property {boolean} [hasAnswers]  Whether those lines are set like the answers to a question.
  * @property {(frame: Frame, clock: number) => (Row & { nodes: number })[]} legend  The kinds that some node has.
- * @property {(view: { eyes: number, color: string }) => boolean} [reigns]  Whether it shows whatever was chosen. Nobody can choose it.
+ * @property {(view: { eyes: number, about?: number, color: string }) => boolean} [reigns]  Whether it shows whatever was chosen. Nobody can choose it.
  * @property {(frame: Frame, selected: number) => number} [about]  The node of which all shall tell what they believe.
  */
 
-/** @type {Record<'empty' | 'doubt' | 'knows' | 'down' | 'absent' | 'left' | 'paused', Look>} */
+/** @type {Record<'empty' | 'doubt' | 'verdict' | 'knows' | 'down' | 'absent' | 'left' | 'paused', Look>} */
 export const LOOKS = Object.freeze({
   empty: { ...FILLS.hollow, dot: 'speck', size: 0 },
   doubt: { ...FILLS.doubt, size: 1 },
+  // A false verdict must not have the color of knowing.
+  verdict: { ...FILLS.verdict, dot: FILLS.verdict.edge, size: 1 },
   knows: { ...FILLS.latest, size: 1 },
   down: { ...FILLS.crashed, cross: true, size: 1 },
   paused: { fill: 'line', ink: 'ink', edge: 'ink', dot: 'edge', paused: true, size: 1 },
@@ -60,7 +63,7 @@ const notRunning = () => [{ label: words.state.down, look: LOOKS.down }, { label
 
 /**
  * A coloring by kinds of running nodes.
- * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'lines' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[], pausedLook?: (index: number) => Look }} kinds
+ * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'lines' | 'hasAnswers' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[], pausedLook?: (index: number) => Look }} kinds
  * @returns {Coloring}
  */
 export function sorting({ look, word, rows, pausedLook = () => LOOKS.paused, ...rest }) {

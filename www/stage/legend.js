@@ -46,12 +46,17 @@ function arrow(variant, tip = 35, color = ARROWS[variant].color) {
 }
 
 /**
+ * @param {keyof typeof BADGE.looks} doubt
  * @param {string} symbol A path.
  * @returns {Shape[]}
  */
-const badge = (symbol) => [
-  { path: 'M13 2h10q6 0 6 6v10q0 6-6 6H13q-6 0-6-6V8q0-6 6-6z', fill: BADGE.fill, stroke: BADGE.ink },
-  { path: `${symbol}M18 19v.1`, stroke: BADGE.ink, width: 2.6 },
+const badge = (doubt, symbol) => [
+  {
+    path: 'M13 2h10q6 0 6 6v10q0 6-6 6H13q-6 0-6-6V8q0-6 6-6z',
+    fill: BADGE.looks[doubt].fill,
+    stroke: BADGE.looks[doubt].ink,
+  },
+  { path: `${symbol}M18 19v.1`, stroke: BADGE.looks[doubt].ink, width: 2.6 },
 ];
 
 /** In the legend's order. Each has its label in `words.marks.legend`. */
@@ -66,8 +71,8 @@ export const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
     { path: 'M1 5h34v16H1z', fill: BAND.fill },
     { path: 'M1 5h34M1 21h34', stroke: BAND.edge },
   ],
-  suspect: badge('M14.5 9.5c0-4.5 7-4.5 7 0c0 2.5-3.5 2.5-3.5 5'),
-  dead: badge('M18 7v7.5'),
+  suspect: badge('suspect', 'M14.5 9.5c0-4.5 7-4.5 7 0c0 2.5-3.5 2.5-3.5 5'),
+  dead: badge('dead', 'M18 7v7.5'),
   timer: [
     { path: circle(10), stroke: TIMER.track, width: 3.5 },
     { path: 'M18 3a10 10 0 1 1-8.7 15', stroke: TIMER.color, width: 3.5 },

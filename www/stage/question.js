@@ -7,17 +7,19 @@ import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
-/** @typedef {Pick<import('../session/view.js').View, 'asks' | 'since' | 'at' | 'earlierThan'>} QuestionView */
+/** @typedef {Pick<import('../session/view.js').View, 'asks' | 'since' | 'at' | 'color' | 'earlierThan'>} QuestionView */
 
 const SECOND_US = 1e6;
 /** How long a reply stands before the question returns, at the usual speed. */
 export const REPLY_MS = 6000;
 
 /**
- * Returns whether the stage is free to show questions. A lesson's step and a replay of who heard first use it otherwise.
+ * Returns whether the stage is free to show questions. A lesson's step and a replay of who heard first use it otherwise,
+ * and plain nodes show no answers.
  * @param {QuestionView} view
  */
-export const showsQuestions = ({ asks, since, at }) => asks && since === null && at === null;
+export const showsQuestions = ({ asks, since, at, color }) =>
+  asks && since === null && at === null && color !== 'plain';
 
 /**
  * Under a merge rule, a node that has an update need not say its word, so the question must not name it.

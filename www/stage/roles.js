@@ -34,6 +34,18 @@ export function ownerOf(frame, index) {
 }
 
 /**
+ * Returns whether a crashed master's keys have a new master. Its own state still claims them.
+ * @param {Frame} frame
+ * @param {number} index
+ */
+function isReplaced(frame, index) {
+  const { range_node: nodes, range_first: firsts, range_answers: answers } = frame;
+  if (isUp(frame, index)) return false;
+  const own = nodes.findIndex((node, k) => node === index + 1 && answers[k] === 1);
+  return nodes.some((node, k) => answers[k] && firsts[k] === firsts[own] && isUp(frame, node - 1));
+}
+
+/**
  * Returns a node's tag, which may be empty. A node that keeps a copy of another's keys says whose.
  * @param {Frame} frame
  * @param {Groups} groups
@@ -41,6 +53,7 @@ export function ownerOf(frame, index) {
  */
 export function tagOf(frame, groups, index) {
   if (groups.length < 2 || frame.state[index] & NODE.ABSENT) return '';
+  if (groups[frame.group[index]].name === 'master' && isReplaced(frame, index)) return words.marks.replaced;
   const owner = ownerOf(frame, index);
   return owner ? words.marks.replicaOf(owner) : groupTag(groups[frame.group[index]]);
 }

@@ -37,7 +37,7 @@ export function queryOf(
  * @param {Staging} staging
  * @returns {import('../engine/preview.js').PreviewQuery | null}
  */
-export function previewQueryOf({ step, since, cards, tags, tallies, timers, badges, eyes, color }) {
+export function previewQueryOf({ step, since, cards, tags, tallies, timers, badges, eyes, color, about }) {
   if (!step?.setup || since === null) return null;
   const selectorOf = (/** @type {string | RowText} */ row) => (typeof row === 'string' ? { row } : row);
   const shown = [
@@ -45,7 +45,9 @@ export function previewQueryOf({ step, since, cards, tags, tallies, timers, badg
     ...Object.entries(tags).flatMap(([node, tag]) => (typeof tag === 'string' ? [] : [{ node: +node, rows: [tag] }])),
   ];
   const beliefs =
-    badges || ['about', 'aware'].includes(color) ? null : [{ node: eyes }, ...timers.filter(({ subject }) => subject)];
+    badges || ['about', 'aware'].includes(color)
+      ? null
+      : [{ node: eyes }, { subject: about }, ...timers.filter(({ subject }) => subject)];
   const { setup, from, until } = step;
   return { setup, from, until, since, shown, tallies, beliefs };
 }

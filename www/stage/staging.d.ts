@@ -85,6 +85,8 @@ export interface Staging {
   color: string;
   /** Whose beliefs are shown; 0 shows the truth. */
   eyes: number;
+  /** Colors each node by what it believes about this one; 0 for none. */
+  about: number;
   /** The node whose update is traced back to its source; 0 for none. */
   followed: number;
   /** Whether the count of informed nodes may be shown. */
@@ -127,8 +129,6 @@ export interface Staging {
   events: boolean;
   /** Whether an arrow shows where each node got the latest update, and unless `plain`, in which round. */
   paths: boolean | 'plain';
-  /** Whether nodes that have stopped spreading say so. */
-  stopped: boolean;
   labels: Record<string, string>;
   /** When the lesson's step began, in microseconds; null outside a lesson. */
   since: number | null;

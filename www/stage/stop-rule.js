@@ -6,7 +6,7 @@ import { transitAt } from './transit.js';
 /** @import { Scene } from './scene.js' */
 
 /** The distance between two dots and the length of their arc, in node radii. A longer arc would touch the value. */
-const MAX_PITCH = 0.19;
+const PITCH = { usual: 0.19, max: 0.34 };
 const MAX_ARC = 1.36;
 /** A dot's radius, as a share of that distance. */
 const DOT_SHARE = 0.39;
@@ -14,9 +14,13 @@ const MIN_DOT_RADIUS_PX = 2;
 
 /**
  * Returns the state of the rumor, if the stage shows it. A replay of who heard first shows another moment.
- * @param {Pick<Scene, 'frame' | 'view'>} scene
+ * @param {{ frame: Scene['frame'], view: Pick<Scene['view'], 'showsStopRule' | 'since' | 'at'> }} scene
  */
-export const rumorIn = ({ frame, view }) => (view.showsStopRule && view.at === null && frame.rumor) || null;
+export function rumorIn({ frame: { rumor }, view }) {
+  // A step has its dots in a handout too. It states any other stop rule itself.
+  const isShown = view.showsStopRule || (view.since !== null && rumor?.send_limit);
+  return (isShown && view.at === null && rumor) || null;
+}
 
 /**
  * Returns the number and size of a node's dots, in pixels, or null if they would not be legible.
@@ -26,9 +30,12 @@ export function dotsIn(scene) {
   const rumor = rumorIn(scene);
   if (!rumor?.send_limit || rumor.sends_left.length === 0) return null;
   const limit = rumor.send_limit;
-  const pitch = scene.layout.radius * Math.min(MAX_PITCH, MAX_ARC / (limit - 1));
+  // A small node spreads a few dots out, so that they stay legible.
+  const minPitch = MIN_DOT_RADIUS_PX / DOT_SHARE;
+  const maxPitch = scene.layout.radius * Math.min(PITCH.max, MAX_ARC / (limit - 1));
+  if (maxPitch < minPitch) return null;
+  const pitch = Math.min(maxPitch, Math.max(minPitch, scene.layout.radius * PITCH.usual));
   const radius = DOT_SHARE * pitch;
-  if (radius < MIN_DOT_RADIUS_PX) return null;
   // Several updates fill a circle, and each has its own sends.
   if (scene.run.tables.some(({ known }) => known.length > 1)) return null;
   return { limit, pitch, radius };

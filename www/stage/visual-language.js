@@ -46,8 +46,7 @@ export const TAG = /** @type {const} */ ({ color: 'soft', weight: 600 });
 
 /** A rounded square with a symbol. */
 export const BADGE = /** @type {const} */ ({
-  fill: 'suspect',
-  ink: 'on-suspect',
+  looks: { suspect: FILLS.doubt, dead: FILLS.verdict },
   size: 27,
   corner: 7,
   outline: 2,

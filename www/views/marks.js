@@ -10,9 +10,9 @@ import { arrow, label, path, rectangle, toward } from './shapes.js';
 const ARROW_SCALE = 0.8;
 
 export const BADGE_STYLE = Object.freeze({
-  fill: `var(--${BADGE.fill})`,
-  stroke: `var(--${BADGE.ink})`,
-  text: `var(--${BADGE.ink})`,
+  fill: `var(--${BADGE.looks.suspect.fill})`,
+  stroke: `var(--${BADGE.looks.suspect.ink})`,
+  text: `var(--${BADGE.looks.suspect.ink})`,
   width: BADGE.outline,
 });
 

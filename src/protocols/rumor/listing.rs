@@ -42,7 +42,7 @@ const RECONCILE: Line =
 
 const LINES: &[Line] = &[
     Line::block("round", "every round, while spreading:").on(&[Timer("gossip")]).only(&[PUSH, STOPS]),
-    Line::new("every round, if it has a hot rumor:").only(&[PUSH, NEVER_STOPS]),
+    Line::new("every round, while spreading:").only(&[PUSH, NEVER_STOPS]),
     Line::new("every round:").only(&[PULLS]),
     contact("    send(random_peer(), value)", &[PUSH, ONE_PEER]),
     contact("    send(random_peers({fanout}), value)", &[PUSH, SEVERAL_PEERS]),
@@ -56,7 +56,7 @@ const LINES: &[Line] = &[
         .runs("reply")
         .sends(&["reply"])
         .only(&[PULLS, STOPS]),
-    Line::new("on ask, if it has a hot rumor:").shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
+    Line::new("on ask, while spreading:").shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
     Line::new("    send(sender, value)").runs("reply").sends(&["reply"]).only(&[PULLS, NEVER_STOPS]),
     Line::block("receive", "on receive(news):").on(&[AnyMessage]),
     Line::new("    if news is newer:").tests("newer"),

@@ -91,6 +91,9 @@ export class Record {
       rows.some((row) => standsFor(update, row)),
     );
     const carried = [...textsOf(rows), ...updates.map(({ name }) => name)];
+    if (['request', 'exchange'].includes(kinds[kind].name) && !flights.believes) {
+      carried.push(...(updates.length > 0 ? updates.map((one) => words.marks.pushPull(one.name)) : [words.marks.pull]));
+    }
     const isTrue = carried.includes(said) || said.split(', ').every((part) => carried.includes(part));
     return isTrue ? '' : `${name} says “${said}”, but carries “${textsOf(rows).join(', ')}”`;
   }

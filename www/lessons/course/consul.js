@@ -62,6 +62,7 @@ const lesson = {
   id: 'consul',
   minutes: 4,
   terms: ['serviceDiscovery', 'membership'],
+  nextIn: 'slider',
   words: {
     name: 'Consul: service discovery',
     goal: 'Distinguish the roles of Consul’s gossip and its catalog in looking up a service.',
@@ -126,13 +127,14 @@ const lesson = {
       label: 'Shortest timeout (s)',
       result: 'With {value} s, answers are stale for {delay}. A node that only pauses for 6 s {fate}.',
     },
-    next: 'Press Kill to crash the leader. Which server takes over, and how soon?',
+    next: 'Drag the slider to 2 s. The answers recover sooner, but what happens to a node that pauses?',
   },
   scenario:
     'gossip 6; protocol consul; nodes 8; seed 14048; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
   view: {
     places: { 1: [54, 10], 2: [31, 27], 3: [77, 27], 8: [17, 74], 6: [36, 84], 5: [54, 84], 7: [72, 84], 4: [89, 74] },
     upright: { 1: [42, 6], 2: [68, 38], 3: [88, 6], 8: [14, 68], 6: [36, 93], 5: [62, 93], 7: [88, 93], 4: [87, 56] },
+    about: VICTIM,
     tags: TAGS,
     cards: CATALOG,
     timers: [{ node: SERVER, id: 'suspicion', subject: VICTIM, label: 'suspicion', side: ['above', 'right'] }],

@@ -137,7 +137,7 @@ export default {
       until: '3 rounds',
       duration: 5,
       show: ['stage'],
-      view: { counts: false, traffic: { kinds: ['push'] } },
+      view: { counts: false, traffic: { senders: [5] }, trail: true },
     },
     {
       name: 'guess',
@@ -177,6 +177,6 @@ export default {
   /** Among a thousand nodes the share differs from run to run by 1.7 % on the standard deviation. */
   holds: ({ main: { quiet } }) => quiet.came && Math.abs(unaware(quiet) / NODES - EXPECTED_MISSED) < 0.09,
   picked: ({ main: { half, quiet }, small: { close } }) =>
-    stoppedIn(close).length === 1 && close.frame.knows === 5 && close.frame.redundant === 1 &&
+    stoppedIn(close).join() === '5' && close.frame.knows === 5 && close.frame.redundant === 1 &&
     statesByRound(quiet)[lastRound(half) + 1].infective < half.frame.spreading,
 };

@@ -1,4 +1,5 @@
 import { allReplicasHold, CART_SCENARIO, carts } from '../carts.js';
+import { onRing } from '../places.js';
 
 const [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK] = [1, 2, 5, 7];
 const CRASHED = [3, 4];
@@ -18,18 +19,6 @@ const RING = {
   labels: { key: 'key', list: 'list' },
 };
 const NAMED = { ring: { ...RING, isNamed: true } };
-
-/**
- * @param {import('../../stage/staging.js').Oval} oval
- * @param {Record<number, number>} turns
- */
-const onRing = ({ center: [x, y], radii: [across, down] }, turns) =>
-  Object.fromEntries(
-    Object.entries(turns).map(([node, turn]) => [
-      node,
-      [x + across * Math.sin(2 * Math.PI * turn), y - down * Math.cos(2 * Math.PI * turn)],
-    ]),
-  );
 
 /** @type {import('../../stage/staging.js').CardSpec[]} */
 const CARTS = REPLICAS.map((node) => ({
@@ -87,6 +76,7 @@ export default {
   id: 'dynamo',
   minutes: 4,
   terms: ['consistentHashing', 'quorum', 'hintedHandoff'],
+  nextView: { ring: RING, places: { 6: [6, 86], 8: [20, 86] }, upright: { 6: [10, 94], 8: [88, 94] } },
   words: {
     name: 'Dynamo: hinted handoff',
     goal: 'Trace a write to Dynamo’s replicas, and work out when it reaches its quorum.',
@@ -140,12 +130,12 @@ export default {
       'like nodes 6 and 8, but only the preference list is drawn there, in order but not to scale. Real nodes have ' +
       'many tokens each. Gossip spreads only ring membership, which a crash does not change. DynamoDB is a different ' +
       'system: it elects leaders and does not gossip.',
-    next: '{click} nodes 2, 3 and 4 to kill them, then press “Add to cart”. Who takes the write?',
+    next: '{click} node 3 to kill it. {openCard} node 1 and choose “Add to cart”. Who keeps the hint?',
   },
   scenario: `${CART_SCENARIO}; set retry-interval 1s; set latency 40ms..60ms`,
   view: {
-    places: { ...onRing(RING.oval, TURNS), [CLIENT]: [10, 14] },
-    upright: { ...onRing(RING.upright, UPRIGHT_TURNS), [CLIENT]: [84, 3] },
+    places: { ...onRing(RING.oval, Object.entries(TURNS)), [CLIENT]: [10, 14] },
+    upright: { ...onRing(RING.upright, Object.entries(UPRIGHT_TURNS)), [CLIENT]: [84, 3] },
     ring: RING,
     tags: ROLES,
     cards: CARTS,

@@ -1,5 +1,5 @@
 import { count, words } from '../../words/words.js';
-import { allLivingKnow, allSay, informedByRound, parentOf, roundsOf } from '../reading.js';
+import { allLivingKnow, allSay, informedByRound, roundsOf } from '../reading.js';
 
 /**
  * One round, beside the code that node 1 runs.
@@ -29,13 +29,13 @@ export default {
       'Once per round, each node that has an update sends it to one of the other three, chosen at random. Node 1 ' +
       'has just written “{pizza}”.',
     steps: {
-      talk: 'Four nodes must agree on lunch, and none is in charge. Node 1 writes an update: “{pizza}”.',
-      guess: 'Every round, each node with the update (a “hot rumor”) sends it to one random peer.',
+      talk: 'Lunch again, but now all nodes send at once and never stop. Node 1 writes an update: “{pizza}”.',
+      guess: 'Nobody is in charge. Once a round, every node with the update sends it to one random peer.',
       second: [
         'Now two nodes send.',
-        'In round 2, both send. The update is news to node 3, but node 2 already has it.',
+        'In round 2, both send. The update is news to node 4, but node 1 already has it.',
       ],
-      spread: ['Now three nodes send.', 'In round 3, node 3 tells node 4. All four agree: the cluster has converged.'],
+      spread: ['Now three nodes send.', 'In round 3, node 4 tells node 2. All four agree: the cluster has converged.'],
       write: [
         'Lunch changes: node 3 writes “{sushi}”, which the simulator numbers as version 2.',
         'Node 3 wrote “{sushi}” and tells node 2. The higher version number wins.',
@@ -62,9 +62,9 @@ export default {
       'node’s state. Versions come from one counter in the simulator, as if a single client numbered its writes; ' +
       'a paused node’s write gets its number on resuming. Nodes share no such counter, so independent writers ' +
       'need a merge rule.',
-    next: 'Press Kill, then Inject. Do the three other nodes still converge?',
+    next: 'Press Inject, wait for 4 of 4, and repeat. Does it always take as many rounds?',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 4; seed 5617; set mode push; set clock rounds',
+  scenario: 'gossip 6; protocol rumor; nodes 4; seed 42810; set mode push; set clock rounds',
   steps: [
     { name: 'talk', does: ['inject 1 {pizza}'] },
     { name: 'guess', ...ROUND, asks: ['few', 'some', 'many'] },
@@ -93,8 +93,8 @@ export default {
     main.guess.frame.knows === 2 && allLivingKnow(main.spread) && allSay(main.spread, words.values.pizza) &&
     allLivingKnow(main.end) && allSay(main.end, words.values.sushi),
   picked: ({ main }) =>
-    sentIn(main.guess) === '1>2' && sentIn(main.second) === '1>2 2>3' && roundsToConverge(main) === 3 &&
-    parentOf(main.spread, 4) === 3 && main.write.deliveries.findLast(({ to }) => to === 2)?.from === 3 &&
+    sentIn(main.guess) === '1>3' && sentIn(main.second) === '1>4 3>1' && roundsToConverge(main) === 3 &&
+    sentIn(main.spread) === '1>3 3>4 4>2' && main.write.deliveries.findLast(({ to }) => to === 2)?.from === 3 &&
     informedByRound(main.end).join() === '1,2,3,3,4',
   odds: {
     three: { share: 0.7115, runs: 2000, happens: ({ main }) => roundsToConverge(main) <= 3 },

@@ -110,6 +110,7 @@ const lesson = {
     traffic: { kinds: [] },
     trail: true,
     badges: false,
+    about: MASTER,
   },
   // Steps last a fixed time, so that the slider can replay them. They fit this seed, which `picked` checks.
   steps: [

@@ -7,17 +7,7 @@ const NODES = 16;
 const AXIS_ROUNDS = 30;
 /** @type {import('../types.js').Shown[]} */
 const WITH_PLOT = ['stage', { kind: 'plot', plot: 'coverage' }];
-/** With this seed, only these pass the update on before the question. An arrow would cross the others' tags. */
-const EARLY_SENDERS = [11, 15];
-/** @type {import('../types.js').StageView} */
-const FIRST_SENDER = {
-  traffic: { senders: [1] },
-  trail: true,
-  since: 'meet',
-  // A phone has no room for tags, and node 1's arrows would cross its own.
-  cards: [{ node: 1, rows: [{ row: 'stop-counter', label: 'sends' }], optional: true }],
-  tags: Object.fromEntries(EARLY_SENDERS.map((node) => [node, { row: 'stop-counter', label: 'sent' }])),
-};
+const FIRST_SENDER = { traffic: { senders: [1] }, trail: true, since: 'meet' };
 
 /** @param {import('../types.js').Take} take */
 const roundsToAll = ({ repair: { frame } }) =>
@@ -58,7 +48,7 @@ export default {
   nextFrom: 'spread',
   words: {
     name: 'Loss and anti-entropy',
-    goal: 'Predict what message loss does to an update that nodes forward only a few times.',
+    goal: 'Predict what packet loss does to an update that nodes forward only a few times.',
     setup:
       'A network of 16 nodes loses half of all messages. A node that gets an update pushes it to four random peers, ' +
       'one per round, and then stops. Node 1 writes an update.',
@@ -90,8 +80,6 @@ export default {
       'running, so loss only delays the repair.',
     takeaway: 'A rumor can miss nodes. Anti-entropy finishes the job.',
     labels: {
-      sent: 'sent {value} of 4',
-      sends: 'Times sent',
       informed: 'Nodes that have the update',
       rounds: 'Rounds',
       rumor: 'rumor',
@@ -103,7 +91,7 @@ export default {
       'shrinks it but never guarantees zero. If the first sends are all lost, the rumor dies at once. Anti-entropy ' +
       'runs every 2 rounds here, and converges on any network that delivers some messages.',
     slider: {
-      label: 'Message loss',
+      label: 'Packet loss',
       result: 'At {value} loss, the rumor typically misses {left} of {nodes} nodes. Anti-entropy reaches them all.',
     },
     next: 'Loss is still 50%. Press Inject: how many nodes get the rumor? Then turn on Anti-entropy.',
@@ -111,13 +99,13 @@ export default {
   scenario:
     `gossip 6; protocol rumor; nodes ${NODES}; seed 109; set mode push; set stop sends; set k 4; set loss 50%; ` +
     'set repair-interval 2s; set clock rounds',
-  view: { color: 'spreading', counts: false },
+  view: { counts: false },
   steps: [
     { name: 'meet', does: ['inject 1 {pizza}'], until: '2 rounds', duration: 3, view: FIRST_SENDER },
     { name: 'guess', until: '2 rounds', duration: 3, asks: ['none', 'some', 'most'], view: FIRST_SENDER },
     { name: 'spread', until: 'quiet', duration: 7, reveals: true, show: WITH_PLOT },
     { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 4, show: WITH_PLOT },
-    { name: 'end', show: WITH_PLOT, view: { since: 'repair', color: 'knows' } },
+    { name: 'end', show: WITH_PLOT, view: { since: 'repair' } },
   ],
   plots: { coverage: coveragePlot },
   slider: {
@@ -141,6 +129,5 @@ export default {
   holds: ({ main }) => main.spread.came && main.spread.frame.spreading === 0 && allLivingKnow(main.repair),
   picked: ({ main }) =>
     [main.meet, main.guess].every(({ deliveries }, i) => deliveries.filter(({ from }) => from === 1).length === i + 1) &&
-    main.guess.deliveries.every(({ from }) => from === 1 || EARLY_SENDERS.includes(from)) &&
     unaware(main.spread) === 3 && roundsToAll(main) < 20,
 };

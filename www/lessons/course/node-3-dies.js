@@ -49,8 +49,8 @@ export default {
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 590; set mode push; set clock rounds',
   view: { counts: false, traffic: { kinds: [] } },
   steps: [
-    { name: 'meet', does: ['inject 1 {pizza}'], until: 'all know', view: { paths: true } },
-    { name: 'guess', does: ['kill 3'], asks: ['yes', 'no', 'later'], until: '1 round', view: { paths: true } },
+    { name: 'meet', does: ['inject 1 {pizza}'], until: 'all know', duration: 4, view: { paths: true, traffic: null } },
+    { name: 'guess', does: ['kill 3'], asks: ['yes', 'no', 'later'], until: '1 round', duration: 0.5, view: { paths: true } },
     {
       name: 'miss',
       does: ['inject 1 {sushi}'],
@@ -58,7 +58,7 @@ export default {
       duration: 1.5,
       view: { traffic: { senders: [1] }, trail: true },
     },
-    { name: 'write', until: 'all know', reveals: true, view: BOTH_ROUTES },
+    { name: 'write', until: 'all know', duration: 4, reveals: true, view: BOTH_ROUTES },
     { name: 'end', view: BOTH_ROUTES },
   ],
   facts: ({ main }) => ({ teller: String(parentOf(main.write, 4)) }),

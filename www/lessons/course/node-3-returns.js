@@ -22,7 +22,7 @@ export default {
         'Node 3 has crashed, with {pizza} on its disk. Now node 1 writes {sushi}.',
         'Node 3 is down, so it misses the change from {pizza} to {sushi}.',
       ],
-      guess: 'Node 3 restarts with {pizza}. All its peers still spread {sushi}: a hot rumor. No message is lost.',
+      guess: 'Node 3 restarts with {pizza}. All its peers are still spreading {sushi}, and no message is lost.',
       push: [
         'Push: each peer sends {sushi} to a random node.',
         'With push, node 3 must wait to be picked. In this round, all three peers miss it.',
@@ -40,9 +40,9 @@ export default {
       both: 'Either one',
     },
     why:
-      'Every peer has the update, so any pull succeeds. A push misses node 3 two times out of three, so all three ' +
+      'Every peer is still spreading the update, so any pull succeeds. A push misses node 3 two times out of three, so all three ' +
       'pushes miss in (2/3)³ ≈ 30% of rounds.',
-    takeaway: 'A restarted node should pull the updates it missed.',
+    takeaway: 'While its peers are still spreading an update, a restarted node can pull it.',
     result: 'Only asking a peer (pull)',
     teacher:
       'The seed was chosen so that the first round of push misses, as it did in {missed} of {runs} runs. Pull ' +
@@ -50,7 +50,7 @@ export default {
       'may never be told. That is the reason for anti-entropy, the subject of the next lesson.',
     next: 'Press Kill, then Inject. Wait for 3 of 3, then Restart. Whom does that node pull from?',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 4; seed 114; set mode push; set clock rounds',
+  scenario: 'gossip 6; protocol rumor; nodes 4; seed 184; set mode push; set clock rounds',
   view: { counts: false },
   steps: [
     {
@@ -81,7 +81,7 @@ export default {
     [main, pull].every(({ miss }) => allLivingKnow(miss) && says(miss, 3) === words.values.pizza) &&
     knows(pull.pull, 3) && roundsOf(pull.pull) === 1,
   picked: ({ main, pull }) =>
-    !knows(main.push, 3) && parentOf(pull.pull, 3) === 4 &&
+    [main, pull].every(({ miss }) => roundsOf(miss) === 2) && !knows(main.push, 3) && parentOf(pull.pull, 3) === 4 &&
     pull.pull.messages.filter(({ from, to }) => from === 3 || to === 3).length === 2,
   odds: {
     missed: { share: 0.2965, runs: 2000, happens: ({ main }) => !knows(main.push, 3) },

@@ -1,6 +1,7 @@
 import { count, decimal } from '../../words/words.js';
 import { COLORS } from '../growth.js';
-import { allLivingKnow, lasted, most, roundsOf } from '../reading.js';
+import { onRing } from '../places.js';
+import { allLivingKnow, lasted, most } from '../reading.js';
 
 /** @import { Cast, Take, Takes } from '../types.js' */
 
@@ -18,44 +19,37 @@ const SIZED = Object.fromEntries(
   ]),
 );
 const CRASH = ['kill 1', 'inject 3 {sushi}'];
-/** @type {Partial<import('../types.js').Step>} */
-const WITH_PLOT = { show: ['stage', { kind: 'plot', plot: 'load' }], phone: 'panels' };
+const LOAD = { kind: 'plot', plot: 'load' };
+const TIME = { kind: 'plot', plot: 'time' };
 
-/**
- * Puts node 1 in the middle of a ring of the others.
- * @param {number} node
- * @returns {[number, number]}
- */
-function placeOf(node) {
-  const angle = (2 * Math.PI * (node - 1.5)) / (NODES - 1);
-  return node === 1 ? [50, 50] : [50 + 38 * Math.sin(angle), 50 - 42 * Math.cos(angle)];
-}
-
-const HUB = { places: Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, placeOf(i + 1)])), counts: false };
-const SERVER = { ...HUB, tags: { 1: 'server' }, trail: true };
+const CLIENTS = onRing({ center: [50, 50], radii: [38, 42] }, Array.from({ length: NODES - 1 }, (_, i) => [i + 2, (i + 0.5) / (NODES - 1)]));
+const HUB = { places: { ...CLIENTS, 1: [50, 50] }, counts: false };
+const SERVER = { ...HUB, tags: { 1: 'master' }, trail: true };
 
 /** @param {Take} take */
 const busiest = ({ all, end }) => Math.round(Math.max(most(all, 'busiest'), most(end, 'busiest')));
+/** @param {Take} take */
+const secondsToAll = ({ all }) => all.frame.heard_at.reduce((a, b) => Math.max(a, b)) / 1e6;
 
 /**
- * Plots the messages that the busiest node receives in a second, against the cluster's size.
- * @param {Takes} takes
- * @param {(name: string) => string} label
- * @returns {import('../../views/types.js').Plot}
+ * Returns a plot of both designs against the cluster's size.
+ * @param {(take: Take) => number} measure
+ * @param {import('../../views/types.js').Plot['y'] & { label: string }} axis
+ * @returns {NonNullable<import('../types.js').Lesson['plots']>[string]}
  */
-function loadPlot(takes, label) {
+const plotOf = (measure, axis) => (takes, label) => {
   const lines = Object.entries({ central: COLORS.other, gossip: COLORS.informed }).map(([design, color]) => {
-    const y = SIZES.map((nodes) => busiest(takes[design + nodes]));
+    const y = SIZES.map((nodes) => measure(takes[design + nodes]));
     return { label: label(design), x: SIZES, y, color, dots: true };
   });
   return {
     title: '',
     x: { label: label('nodes'), log: true, min: 10, max: 15_000 },
-    y: { label: label('received'), log: true, min: 1, max: 30_000 },
+    y: { ...axis, label: label(axis.label) },
     lines,
-    marks: lines.map(({ y }) => ({ x: SIZES[3], y: y[3], label: count(y[3]), shape: 'ring' })),
+    marks: lines.map(({ y }) => ({ x: SIZES[3], y: y[3], label: decimal(y[3], 1, 0), shape: 'ring' })),
   };
-}
+};
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -70,14 +64,14 @@ export default {
       'A cluster of 10,000 nodes has no central server. Once per second, each node swaps updates with one random ' +
       'peer, in both directions (push-pull). One node writes an update.',
     steps: {
-      poll: 'Why not use a server? Here every node polls node 1 for updates, once per second.',
+      poll: 'Why not use a central server? Here every node polls node 1, the master, once per second.',
       write: [
-        'Node 2 sends an update to the server.',
-        'Node 2 writes to the server, and each node gets the update with its next poll.',
+        'Node 2 sends an update to the master.',
+        'Node 2 writes to the master, and each node gets the update with its next poll.',
       ],
       dead: [
-        'The server crashes, and node 3 has a new update.',
-        'The server is down. Node 3 writes a new update, but no other node gets it.',
+        'The master crashes, and node 3 has a new update.',
+        'The master is down. Node 3 writes a new update, but no other node gets it.',
       ],
       kill: [
         'The same crash with gossip: each node swaps updates with one random peer per second.',
@@ -86,9 +80,9 @@ export default {
       guess: 'Each node starts one swap per second, with a random peer. Now imagine 10,000 nodes.',
       all: [
         'Now 10,000 nodes gossip.',
-        'A server’s load grows with the cluster. With gossip, even the busiest node has little to do.',
+        'A master’s load grows with the cluster. With gossip, even the busiest node has little to do.',
       ],
-      end: 'Gossip takes {all} s to inform 10,000 nodes. The server takes {fast} s.',
+      end: 'Gossip takes {all} s to inform 10,000 nodes. The master takes {fast} s.',
     },
     question: 'How many messages/s does the busiest of 10,000 nodes get?',
     options: {
@@ -99,11 +93,12 @@ export default {
     },
     result: '{busiest}',
     why:
-      'With a server, every node depends on the same peer. With gossip, each picks a new peer at random every ' +
+      'With a master, every node depends on the same peer. With gossip, each picks a new peer at random every ' +
       'second, so the load is spread out and no node is essential.',
     takeaway: 'Gossip is slower, but has no bottleneck and no single point of failure.',
     labels: {
-      server: 'server',
+      seconds: 'Seconds until all know',
+      master: 'master',
       swap: 'swap',
       central: 'Central server',
       gossip: 'Gossip',
@@ -115,7 +110,7 @@ export default {
       'and many systems do this successfully. Its load still grows in proportion to the cluster. With gossip, ' +
       'the load per node stays nearly constant. On average, a node gets one request per second, and one ' +
       'reply to its own.',
-    next: 'The server is down. Press Restart: does node 3’s update get through now?',
+    next: 'The master is down. Press Restart: does node 3’s update get through now?',
   },
   scenario: `gossip 6; protocol central; nodes ${NODES}; seed 1; set latency 100ms..200ms`,
   steps: [
@@ -166,18 +161,20 @@ export default {
       until: 'all know',
       duration: 4,
       reveals: true,
-      ...WITH_PLOT,
-      phone: 'both',
+      show: ['stage', LOAD],
     },
-    // The server's first second is not yet a full one.
-    { name: 'end', on: Object.keys(SIZED), until: '1 round', duration: 0.1, ...WITH_PLOT },
+    // The master's first second is not yet a full one.
+    { name: 'end', on: Object.keys(SIZED), until: '1 round', duration: 0.1, show: [TIME, LOAD] },
   ],
   casts: { gossip: GOSSIP, ...SIZED },
-  plots: { load: loadPlot },
+  plots: {
+    load: plotOf(busiest, { label: 'received', log: true, min: 1, max: 30_000 }),
+    time: plotOf(secondsToAll, { label: 'seconds', max: 15 }),
+  },
   facts: ({ central10000: central, gossip10000: gossip }) => ({
-    fast: decimal(central.all.frame.heard_at.reduce((a, b) => Math.max(a, b)) / 1e6, 1),
+    fast: decimal(secondsToAll(central), 1),
     busiest: count(busiest(gossip)),
-    all: count(roundsOf(gossip.all)),
+    all: decimal(secondsToAll(gossip), 1, 0),
   }),
   answer({ gossip10000 }) {
     const messages = busiest(gossip10000);

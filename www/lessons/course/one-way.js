@@ -40,6 +40,7 @@ export default {
   minutes: 3,
   terms: ['falsePositive', 'incarnation'],
   nextFrom: 'end',
+  nextView: { cards: lists([1, 2, 3, 4, 5]), badges: false, about: CUT_OFF },
   words: {
     name: 'One-way network failures',
     goal: 'Predict how SWIM behaves when a link fails in only one direction.',
@@ -98,6 +99,7 @@ export default {
     places: { 1: [50, 10], 2: [72, 26], 3: [72, 76], 4: [26, 52], 5: [50, 92] },
     upright: { 1: [10, 44], 2: [50, 33], 3: [90, 40], 4: [42, 66], 5: [90, 64] },
     cards: lists([ACCUSED, CUT_OFF], true),
+    about: ACCUSED,
     countdowns: false,
     badges: false,
     trail: true,
@@ -131,6 +133,7 @@ export default {
       view: {
         traffic: { senders: OTHERS, nodes: [CUT_OFF], kinds: ['gossip'] },
         messages: gossipAbout(CUT_OFF, 'aboutFour'),
+        about: CUT_OFF,
         timers: [{ node: WITNESS, id: 'suspicion', subject: CUT_OFF }],
       },
     },
@@ -139,7 +142,7 @@ export default {
       on: [...SWIM, 'heartbeat'],
       until: '8 s',
       duration: 2,
-      view: { traffic: { kinds: [] }, cards: lists([1, 2, 3, 4, 5]) },
+      view: { traffic: { kinds: [] }, cards: lists([1, 2, 3, 4, 5]), about: CUT_OFF },
     },
     {
       name: 'relay',

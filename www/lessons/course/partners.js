@@ -1,4 +1,5 @@
 import { count } from '../../words/words.js';
+import { onRing } from '../places.js';
 import { allLivingKnow, parentOf } from '../reading.js';
 
 const NODES = 12;
@@ -10,6 +11,10 @@ const FOUR_PARTNERS = Array.from({ length: NODES }, (_, i) => {
   const partners = [-2, -1, 1, 2].map((offset) => ((i + offset + NODES) % NODES) + 1);
   return `${i + 1}:${partners.join()}`;
 }).join(' ');
+const PLACES = onRing(
+  { center: [50, 50], radii: [36, 42] },
+  Array.from({ length: NODES }, (_, i) => [i + 1, (i - 0.5) / NODES]),
+);
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -56,7 +61,7 @@ export default {
     next: '{click} two more nodes to kill them and split the ring. Then press Inject to check.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 7; topology ring; set mode push-pull`,
-  show: [{ kind: 'topology', title: '', layout: 'ring', route: true }],
+  view: { places: PLACES, paths: 'plain', counts: false, traffic: { kinds: [] } },
   steps: [
     { name: 'ring' },
     { name: 'guess', does: [kill(2), 'inject 1 {pizza}'], asks: ['all', 'half', 'three'] },

@@ -28,6 +28,9 @@ export default {
   id: 'poisoned',
   minutes: 4,
   terms: ['checksum'],
+  nextFrom: 'change',
+  // A count would take the corrupt version for the latest write, because it is higher.
+  nextView: { cards: CARDS, color: 'plain' },
   words: {
     name: 'Corrupt gossip: Amazon S3',
     goal: 'Follow one corrupted message through a cluster, and judge the ways to recover from it.',
@@ -78,7 +81,7 @@ export default {
       'data had checksums; this internal state did not. Amazon had to stop the servers, clear their state, and ' +
       'restart them. The corrupted version number is our illustration, not a detail from that incident. A receiver ' +
       'discards a datagram with a bad checksum, so it is drawn like a lost message. Later gossip makes up for it.',
-    next: 'Press Kill three times, then Restart three times. Does a restart clear {sushi}?',
+    next: 'Checksums are off again. Kill all three nodes, then restart them. Is the corrupt version gone?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 3; seed 1; set mode push-pull; set stop never; set checksum off',
   view: {

@@ -5,6 +5,12 @@ import { BELIEF } from '../../engine/frame.js';
 
 const ABOUT_THREE = { row: 'member', about: 3 };
 const CLAIM = { ...ABOUT_THREE, label: 'claim' };
+const CARDS = [1, 2, 3, 4].map((node) => ({
+  node,
+  title: 'about',
+  rows: [{ ...ABOUT_THREE, label: '' }],
+  versions: true,
+}));
 
 const incarnation = (/** @type {Moment} */ { tables }) => numberOf(tables[2], 'incarnation');
 
@@ -12,6 +18,7 @@ const incarnation = (/** @type {Moment} */ { tables }) => numberOf(tables[2], 'i
 export default {
   id: 'refutation',
   minutes: 3,
+  nextView: { cards: CARDS },
   words: {
     name: 'SWIM: refuting a suspicion',
     goal: 'Explain how a wrongly suspected node convinces the cluster that it is alive.',
@@ -57,7 +64,7 @@ export default {
       'At the same incarnation, “suspect” overrides “alive”, so node 3’s late acks end no suspicion. Messages to a ' +
       'paused node wait in its inbox. As in the SWIM paper, claims here only piggyback on pings and acks. ' +
       'memberlist also sends separate gossip messages, which spread them faster.',
-    next: '{openCard} node 2 and choose Pause. How long until the others declare it dead?',
+    next: '{openCard} node 3 and choose Pause. Once it is suspected, resume it. What is its number then?',
   },
   terms: ['incarnation'],
   scenario:
@@ -65,12 +72,8 @@ export default {
   view: {
     places: { 1: [34, 18], 2: [66, 18], 3: [66, 82], 4: [34, 82] },
     upright: { 1: [22, 32], 2: [78, 32], 3: [78, 70], 4: [22, 70] },
-    cards: [1, 2, 3, 4].map((node) => ({
-      node,
-      title: 'about',
-      rows: [{ ...ABOUT_THREE, label: '' }],
-      versions: true,
-    })),
+    cards: CARDS,
+    about: 3,
     timers: [{ node: 1, id: 'suspicion', subject: 3 }],
     messages: { ping: CLAIM, ack: CLAIM },
     traffic: { kinds: [] },

@@ -28,6 +28,7 @@ const inSeconds = (us) => `${decimal(us / 1e6, 1)} s`;
 const lesson = {
   id: 'replica-takes-over',
   minutes: 4,
+  nextView: { places: { 5: [94, 14], 6: [94, 82] }, upright: { 5: [84, 6], 6: [50, 92] } },
   words: {
     name: 'Redis: failover',
     goal: 'Trace how one node’s suspicion becomes a cluster’s decision, and estimate how long that takes.',
@@ -35,7 +36,7 @@ const lesson = {
       'Three Redis masters share the keys, and each has a replica. Master 1 crashes. After 2 s without a reply, ' +
       'master 2 suspects it.',
     steps: {
-      calm: 'Redis master 1 holds a third of the keys. If it crashes, who lets its replica take over?',
+      calm: 'Redis master 1 holds a shard: a third of the key slots. If it crashes, who promotes its replica?',
       guess: [
         'Master 1 crashes, and master 2’s PING gets no reply.',
         'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.',
@@ -53,7 +54,10 @@ const lesson = {
         'Then it asks the masters for their votes.',
         'Two of three masters vote for node 4. It takes over node 1’s keys.',
       ],
-      end: ['The same failover again, without a pause.', 'The timeout was the longest part of the failover.'],
+      end: [
+        'The same failover again, without a pause.',
+        'Two of three masters voted, after {suspicion} to suspect node 1 and {wait} of random delay.',
+      ],
     },
     question: 'Who must suspect node 1 before it counts as dead?',
     options: {
@@ -111,6 +115,7 @@ const lesson = {
     traffic: { kinds: [] },
     trail: true,
     badges: false,
+    about: MASTER,
   },
   // The lengths of the steps fit this seed, so that each shows either a timer or messages in flight.
   // `picked` checks them.
@@ -159,7 +164,8 @@ const lesson = {
       view: {
         headline: { value: 'outage', note: 'unavailable', at: [27, 14], upright: [52, 12] },
         traffic: { kinds: ['vote'] },
-        trail: false,
+        trail: ['vote'],
+        tallies: [VOTES],
       },
     },
   ],
@@ -179,7 +185,11 @@ const lesson = {
       fate: wordsOf(lesson).labels?.[needless ? 'loses' : 'keeps'] ?? '',
     }),
   },
-  facts: ({ replay }) => ({ outage: inSeconds(lasted(replay.end)) }),
+  facts: ({ main, replay }) => ({
+    outage: inSeconds(lasted(replay.end)),
+    suspicion: inSeconds(lasted(main.guess)),
+    wait: inSeconds(lasted(main.wait)),
+  }),
   /** `picked` checks that one master’s suspicion is not enough, and that a second one’s is. */
   answer: () => 'majority',
   holds: ({ replay: { end } }) =>

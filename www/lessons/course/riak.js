@@ -15,6 +15,8 @@ export default {
   id: 'riak',
   minutes: 3,
   terms: ['eagerLazyPush'],
+  // The replicas of stored data play no part in a broadcast.
+  nextView: { tags: { 4: '', 5: '', 6: '' } },
   words: {
     name: 'Riak: Plumtree broadcast',
     goal: 'Describe how Plumtree builds a broadcast tree, and predict what a crash does to it.',

@@ -14,6 +14,8 @@ const TIMEOUT = { consul: 6, redis: 15, cassandra: 20, dynamo: 0.5, riak: 60 };
 const RIAK_CHECK = 15;
 /** Ends just before the pause does. */
 const DURING_PAUSE = { until: '9800 ms', duration: 8 };
+/** Roles differ between the systems, and play no part. */
+const NO_TAGS = Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, '']));
 const CRASHES = { focus: FAILURE.dead };
 
 /** @param {number} columns */
@@ -69,6 +71,7 @@ export default {
   minutes: 4,
   terms: ['failureDetector', 'falsePositive'],
   nextFrom: 'patient',
+  nextView: { tags: NO_TAGS },
   words: {
     name: 'Failure detectors compared',
     goal: 'Compare how five real systems detect failures, and weigh speed against false positives.',
@@ -102,10 +105,11 @@ export default {
     result: 'Consul, in {all}',
     why:
       'A pause looks like a crash until it ends. Speed also depends on sharing: each Dynamo node must find ' +
-      'out for itself.',
+      'out for itself. ' +
+      'A power loss closes no connections, so Riak must wait.',
     takeaway: 'Short timeouts mistake pauses for crashes, and do not guarantee speed.',
     labels: {
-      detection: 'Until all know of the crashes',
+      detection: 'Until all but node 12 know of the crashes',
       mistaken: 'Nodes that declare paused node 12 dead (of\u00a026)',
       load: 'Medians of {runs} runs. Dynamo: 1 request per node per second, with an estimated timeout.',
       main: 'Consul',
@@ -135,11 +139,10 @@ export default {
   view: {
     places: grid(10),
     upright: grid(5),
-    // Roles differ between the systems, and play no part.
-    tags: Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, ''])),
+    tags: NO_TAGS,
     traffic: { kinds: [] },
     countdowns: false,
-    color: 'plain',
+    about: FAILURE.dead[0],
   },
   views: { comparison: comparisonView },
   steps: [
@@ -147,14 +150,15 @@ export default {
     // Five options leave a phone no room for badges between the nodes.
     { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], view: { badges: false } },
     { name: 'crash', on: 'main', ...DURING_PAUSE, reveals: true, view: CRASHES },
-    { name: 'mistake', on: 'main', view: { focus: [FAILURE.paused] } },
+    { name: 'mistake', on: 'main', view: { focus: [FAILURE.paused], about: FAILURE.paused } },
     { name: 'request', on: 'dynamo', ...DURING_PAUSE, duration: 5, view: CRASHES },
     { name: 'patient', on: 'cassandra', until: '32 s', duration: 8 },
     { name: 'end', watches: FAILURE, show: [{ kind: 'comparison', data: comparisonOf }] },
   ],
   casts: {
     redis: { protocol: 'redis' },
-    cassandra: { protocol: 'cassandra' },
+    // Its detector ignores closed connections, so the task needs no partition to model the loss of power.
+    cassandra: { protocol: 'cassandra', commands: ['6s kill 6,17,25', '6s freeze 12', '16s thaw 12'] },
     dynamo: { protocol: 'dynamo', knobs: { requests: '1' }, dice: 5 },
     riak: { protocol: 'riak' },
   },

@@ -65,28 +65,21 @@ export default {
     next: 'Anti-entropy is on. Press Partition, then Inject. How many nodes get the update?',
   },
   scenario:
-    'gossip 6; protocol rumor; nodes 8; seed 1597; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +
+    'gossip 6; protocol rumor; nodes 8; seed 20; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +
     'set clock rounds',
   view: {
     places: { 1: [34, 12], 2: [14, 32], 3: [14, 68], 4: [34, 88], 5: [66, 12], 6: [86, 32], 7: [86, 68], 8: [66, 88] },
     upright: { 1: [12, 30], 2: [32, 8], 3: [68, 8], 4: [88, 30], 5: [12, 68], 6: [32, 90], 7: [68, 90], 8: [88, 68] },
     counts: false,
     rounds: true,
-    stopped: true,
   },
   steps: [
-    { name: 'write', does: ['partition 1-4 | 5-8', 'inject 5 {sushi}'], until: '3 rounds', duration: 6 },
+    { name: 'write', does: ['partition 1-4 | 5-8', 'inject 5 {sushi}'], until: '3 rounds', duration: 6, view: { trail: true } },
     { name: 'guess', asks: ['none', 'some', 'all'] },
     { name: 'stop', until: '17 rounds', duration: 8 },
     { name: 'heal', does: ['heal'], until: '10 rounds', duration: 2, reveals: true },
-    {
-      name: 'repair',
-      does: ['anti-entropy on'],
-      until: 'all know',
-      duration: 5,
-      view: { stopped: false },
-    },
-    { name: 'end', view: { stopped: false, paths: 'plain' } },
+    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 5 },
+    { name: 'end', view: { paths: 'plain' } },
   ],
   casts: {
     never: { knobs: { stop: 'never' } },
@@ -104,5 +97,6 @@ export default {
     allSay(main.end, words.values.sushi),
   picked: ({ main }) =>
     RIGHT.every((node) => knows(main.write, node)) &&
+    main.write.deliveries.filter(({ from }) => from === 5).length === 2 &&
     sendsByRound(main).reduce((sum, sends) => sum + sends) === 4 * RIGHT.length,
 };

@@ -102,6 +102,7 @@ export default {
     timers: [{ node: 1, id: 'suspicion', subject: 3 }],
     messages: { ping: { ...ABOUT_THREE, label: 'ping' }, ack: { ...ABOUT_THREE, label: 'ack' } },
     countdowns: false,
+    about: 3,
   },
   steps: [
     {

@@ -78,7 +78,7 @@ export default {
     { name: 'broken', on: 'broken', does: CRASH, until: '3 rounds', duration: 4, view: { trail: true } },
     { name: 'guess', on: 'main', does: CRASH, until: '1 round', duration: 1.5, asks: ['same', 'more', 'double'] },
     { name: 'gossip', on: 'main', until: 'all know', duration: 5, reveals: true, show: GROWN },
-    { name: 'end', on: 'main', show: GROWN },
+    { name: 'end', on: 'main', show: ['stage', ...GROWN], phone: 'stage', view: { paths: false } },
   ],
   casts: {
     plan: { topology: TREE, knobs: { stop: 'sends', k: '2' } },

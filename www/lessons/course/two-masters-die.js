@@ -31,6 +31,7 @@ const outage = (/** @type {Take} */ { end }) => end.at - CRASH_US;
 export default {
   id: 'two-masters-die',
   minutes: 4,
+  nextView: { places: { 8: [32, 26], 9: [68, 84], 10: [32, 84] }, upright: { 8: [13, 31], 9: [87, 31], 10: [13, 86] } },
   words: {
     name: 'Redis: a split vote',
     goal: 'Apply the majority rule to two elections at once, and explain why candidates wait a random time.',
@@ -61,7 +62,7 @@ export default {
       ],
       end: [
         'Now node 7 asks, in the next epoch.',
-        'Node 7 wins the next epoch. Waiting to retry took up most of the outage.',
+        'Node 7 needs three votes in the next epoch, and gets four: node 6 is now a master too.',
       ],
     },
     question: 'How many votes does a replica need to win?',
@@ -98,6 +99,7 @@ export default {
     messages: { 'ask-vote': { row: 'epoch', label: 'request', to: VOTERS } },
     traffic: { kinds: [] },
     badges: false,
+    about: 2,
   },
   // The lengths of the steps fit this seed, so that each shows either a timer or messages in flight.
   // `picked` checks them.
@@ -135,7 +137,6 @@ export default {
       duration: 4,
       view: {
         ...ELECTION,
-        dim: [6],
         tallies: votesOf([7]),
         headline: { value: 'outage', note: 'unavailable', at: [28, 84], upright: [20, 86] },
       },

@@ -11,6 +11,7 @@ const pairs = (from) => (from * (from - 1)) / 2;
 const perfect = [12, 10, 8, 6, 4, 2].reduce((chance, fresh) => chance * (pairs(fresh) / pairs(14)), 1);
 
 const ROUNDS = /** @type {const} */ (['first', 'second', 'third']);
+const TREE = { kind: 'tree', data: (/** @type {import('../types.js').Takes} */ { main }) => treeOf(main.rest), missed: true };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -66,14 +67,15 @@ export default {
   },
   scenario: 'gossip 6; protocol rumor; nodes 15; seed 89; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   views: { tree: treeView },
-  show: [{ kind: 'tree', data: (/** @type {import('../types.js').Takes} */ { main }) => treeOf(main.rest), missed: true }],
+  show: [TREE],
+  view: { counts: false },
   steps: [
     { name: 'meet', does: ['inject 1 {pizza}'], show: ['stage'] },
     { name: 'first', until: '1 round', duration: 1.5, asks: ['all', 'some', 'few'] },
     { name: 'second', until: '1 round' },
     { name: 'third', until: '1 round', reveals: true },
     { name: 'rest', until: 'quiet' },
-    { name: 'end' },
+    { name: 'end', show: ['stage', TREE], phone: 'stage' },
   ],
   slider: {
     setting: 'fanout',

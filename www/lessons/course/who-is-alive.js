@@ -6,11 +6,10 @@ import { lasted, mournedBy } from '../reading.js';
 const SILENCE = { kind: 'chart', gauge: 'detector', lanes: false, observer: 1, subject: 3 };
 /** @type {Shown[]} */
 const CLOSE_UP = ['stage', { ...SILENCE, since: 2_000_000, until: 7_000_000, max: 5 }];
-/**
- * The axes fit every position of the slider.
- * @type {Shown[]}
- */
-const MINUTE = ['stage', { ...SILENCE, since: 0, until: 70_000_000, max: 8 }];
+/** The axes fit every position of the slider. */
+const WHOLE_RUN = { ...SILENCE, since: 0, until: 70_000_000, max: 8 };
+/** @type {Partial<import('../types.js').Step>} */
+const FOOLED_PAIR = { show: ['stage', { ...WHOLE_RUN, subject: 4 }], view: { dim: [2, 3], badges: false, about: 0 } };
 const FROM_THREE = { traffic: { senders: [3], nodes: [1] }, dim: [2, 4], focus: [3] };
 
 const falsePositives = (/** @type {Take} */ { minute, patient = minute }) => patient.frame.false_positives;
@@ -68,8 +67,8 @@ export default {
   },
   terms: ['failureDetector', 'falsePositive'],
   scenario: 'gossip 6; protocol heartbeat; nodes 4; seed 1810; set timeout 2s; set loss 20%',
-  show: MINUTE,
-  view: { traffic: { kinds: [] } },
+  show: ['stage', WHOLE_RUN],
+  view: { traffic: { kinds: [] }, about: 3 },
   steps: [
     {
       name: 'beat',
@@ -82,7 +81,7 @@ export default {
     { name: 'listen', on: 'main', until: '2500 ms', duration: 4, show: CLOSE_UP, view: FROM_THREE },
     { name: 'wrong', on: 'main', until: '1700 ms', duration: 4, show: CLOSE_UP, view: { ...FROM_THREE, trail: true } },
     { name: 'minute', on: 'main', until: '54 s', duration: 6, asks: ['half', 'quarter', 'few'], phone: 'panels' },
-    { name: 'patient', on: 'patient', until: '60 s', duration: 5, reveals: true },
+    { name: 'patient', on: 'patient', until: '60 s', duration: 5, reveals: true, ...FOOLED_PAIR },
     { name: 'kill', on: 'patient', does: ['kill 3'], until: 'node 1 declares node 3 dead', duration: 4 },
     { name: 'end', on: 'patient' },
   ],

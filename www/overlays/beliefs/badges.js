@@ -175,11 +175,11 @@ function drawSmallBadge(context, scene, i, doubt) {
     Math.max(radius < 0.8 * MIN_SYMBOL_PX ? 4 : MIN_SYMBOL_PX, Math.min(0.8 * radius, 0.6 * badgeSize(scene))),
   );
   const [left, top] = [layout.x[i] + 0.8 * radius - size / 2, layout.y[i] - 0.8 * radius - size / 2].map(Math.round);
-  context.fillStyle = palette[BADGE.ink];
+  context.fillStyle = palette[BADGE.looks[doubt].ink];
   context.fillRect(left - 1, top - 1, size + 2, size + 2);
-  context.fillStyle = palette[BADGE.fill];
+  context.fillStyle = palette[BADGE.looks[doubt].fill];
   context.fillRect(left, top, size, size);
-  context.fillStyle = palette[BADGE.ink];
+  context.fillStyle = palette[BADGE.looks[doubt].ink];
   context.textAlign = 'center';
   if (size >= MIN_SYMBOL_PX) write(context, BADGE.symbols[doubt], left + size / 2, top + size / 2, 800, size);
   else if (doubt === 'dead') context.fillRect(left + 0.4 * size, top + 0.2 * size, 0.2 * size, 0.6 * size);

@@ -2,7 +2,6 @@
 import { BELIEF, isUp } from '../../engine/frame.js';
 import { LOOKS, sorting } from '../../stage/colors.js';
 import { STEPS } from '../../stage/steps.js';
-import { BADGE } from '../../stage/visual-language.js';
 import { beliefWord, words } from '../../words/words.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -41,19 +40,34 @@ function truthOf(frame) {
   return isUp(frame, i) ? BELIEF.ALIVE : BELIEF.DEAD;
 }
 
-/** For lessons: fills the nodes that know of one member's join, departure or crash. */
-export const AWARE = sorting({
-  name: 'aware',
-  reigns: ({ color }) => color === 'aware',
-  look: (frame, i) => {
-    if (frame.held[i] === truthOf(frame)) return LOOKS.knows;
-    return frame.held[i] === BELIEF.SUSPECT ? LOOKS.doubt : LOOKS.empty;
-  },
-  word: ({ subject, held }, i) => (held[i] === BELIEF.SUSPECT ? `${subject}: ${BADGE.symbols.suspect}` : ''),
-  rows: (frame) => [
-    { label: words.stage.aboutNode(frame.subject, beliefWord(truthOf(frame))), look: LOOKS.knows },
+/**
+ * Returns a lesson's coloring by what each node believes about one member, with the fills and faces of free play.
+ * @param {string} name
+ * @param {import('../../stage/colors.js').Coloring['reigns']} reigns
+ * @param {number[]} news The beliefs that count as knowing, if they are true.
+ */
+function beliefColoring(name, reigns, news) {
+  /** @type {(frame: Frame, belief: number) => Look} */
+  const lookOf = (frame, belief) => {
+    if (belief === BELIEF.SUSPECT) return LOOKS.doubt;
+    if (belief === BELIEF.DEAD && isUp(frame, frame.subject - 1)) return LOOKS.verdict;
+    return belief === truthOf(frame) && news.includes(belief) ? LOOKS.knows : LOOKS.empty;
+  };
+  /** @type {(frame: Frame, index: number) => string[]} */
+  const lines = ({ held, subject }, i) => {
+    if (held[i] === BELIEF.DEAD) return words.question.verdictOn(String(subject), 1);
+    return held[i] === BELIEF.SUSPECT ? [words.question.kinds.dead.faces[1]] : [];
+  };
+  /** @param {Frame} frame */
+  const rows = (frame) => [
+    { label: words.state.up, look: LOOKS.empty },
     { label: words.stage.aboutNode(frame.subject, beliefWord(BELIEF.SUSPECT)), look: LOOKS.doubt },
-    { label: words.marks.outdated, look: LOOKS.empty },
-  ],
-  about: ABOUT.about,
-});
+    { label: words.stage.aboutNode(frame.subject, beliefWord(truthOf(frame))), look: LOOKS.knows },
+    { label: words.question.mistaken, look: LOOKS.verdict },
+  ];
+  return sorting({ name, reigns, lines, hasAnswers: true, rows, look: (frame, i) => lookOf(frame, frame.held[i]), word: () => '', about: ABOUT.about });
+}
+
+/** That a member is alive is news only where it joins. */
+export const AWARE = beliefColoring('aware', ({ color }) => color === 'aware', [BELIEF.ALIVE, BELIEF.DEAD, BELIEF.LEFT]);
+export const VERDICTS = beliefColoring('verdicts', ({ about, eyes }) => Boolean(about) && !eyes, [BELIEF.DEAD]);

@@ -2,7 +2,7 @@
 import { firstLiving, isMistaken, isUp } from '../../engine/frame.js';
 import { beliefWord, count, presence, words } from '../../words/words.js';
 import { drawBeliefBadges } from './badges.js';
-import { ABOUT, AWARE } from './colorings.js';
+import { ABOUT, AWARE, VERDICTS } from './colorings.js';
 import { drawCountdownName, drawCountdownRings } from './countdowns.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -26,7 +26,7 @@ export default (app) => {
   const { run, journal } = app;
   const isListed = () => run.shown.believes && (run.shown.nodes <= WATCHED_NODES || run.acts.some(({ at, verb }) => verb === 'kill' && at <= run.shown.now));
   return {
-    stage: { colorings: (frame) => (frame.believes ? [ABOUT, AWARE] : []), above: [drawCountdownRings, drawBeliefBadges, drawCountdownName] },
+    stage: { colorings: (frame) => (frame.believes ? [ABOUT, AWARE, VERDICTS] : []), above: [drawCountdownRings, drawBeliefBadges, drawCountdownName] },
     async read() {
       journal.detection = isListed() ? await app.client.ask('detection') : NOTHING;
     },

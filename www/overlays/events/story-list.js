@@ -42,9 +42,10 @@ function markOverflow(list) {
  * @param {boolean} parts.isResultAbove Whether the count shows the current line's result.
  * @param {(index: number) => void} parts.visit
  */
-export function storyList({ lines, current, happened, isPicked }, { wordsOf, steps, isResultAbove, visit }) {
-  if (lines.length === 0) return nothing;
-  const first = Math.max(0, current - MAX_NEIGHBORS);
+export function storyList(story, { wordsOf, steps, isResultAbove, visit }) {
+  const { lines, current, happened, isPicked } = story;
+  if (lines.length === story.first) return nothing;
+  const first = Math.max(story.first, current - MAX_NEIGHBORS);
   const items = lines.slice(first, current + MAX_NEIGHBORS + 1).map((line, offset) => {
     const index = first + offset;
     const isCurrent = index === current;

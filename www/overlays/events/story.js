@@ -56,6 +56,8 @@ export class Story {
    * @type {StoryLine[]}
    */
   lines = [];
+  /** The index of the first line to list. Earlier ones are the setup of a lesson's task. */
+  first = 0;
   /** How many of the lines have happened by the moment on screen. */
   happened = 0;
   /** The index of the line that the user has picked, or else of the latest action; -1 before the first. */
@@ -84,7 +86,8 @@ export class Story {
     const last = this.lines[this.happened - 1];
     // Unless the user has picked a line, a consequence that followed the current one's result has not been visited.
     const isPassed = line && !this.isPicked && last.event.type !== 'action' && last.at > (resultTime(line) ?? line.at);
-    return isPassed ? this.happened - 1 : Math.max(-1, this.current - 1);
+    const index = isPassed ? this.happened - 1 : this.current - 1;
+    return index < this.first ? -1 : index;
   }
 
   /** Brings the lines up to date with the frame on screen. */
@@ -96,6 +99,8 @@ export class Story {
     const happened = showsQuestions(view) ? all : [];
     this.happened = happened.length;
     this.lines = showsQuestions(view) ? [...all, ...this.#seen.entries.slice(all.length)] : [];
+    const setupEnd = Math.min(view.turnStart ?? -1, (run.acts[view.lessonActs]?.at ?? Infinity) - 1);
+    this.first = this.lines.findLastIndex(({ at }) => at <= setupEnd) + 1;
     const { picked } = view;
     this.isPicked = picked?.acts === run.acts && picked.at === now && picked.line < happened.length;
     this.current = picked && this.isPicked ? picked.line : this.#defaultLine(happened);

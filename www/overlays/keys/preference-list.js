@@ -16,10 +16,10 @@ const NAME_SHARES = [0.9, 0.5, 0.7, 0.25, 0.15, 0.8, 1, 0.2, 0.3, 0.4, 0.6];
  * Returns the ring in pixels, and the angles at which the list starts and ends. Returns null if no ring is staged.
  * @param {Scene} scene
  */
-function geometryOf({ view: { ring }, layout: { isPlaced, isUpright, x, y }, size }) {
-  if (!ring || !isPlaced) return null;
+function geometryOf({ view: { ring }, layout: { isPlaced, isUpright, x, y, bounds } }) {
+  if (!ring || !isPlaced || !bounds) return null;
   const { center, radii, key } = isUpright ? ring.upright : ring.oval;
-  const [[cx, cy], [rx, ry]] = [center, radii].map(([a, b]) => [(a * size.width) / 100, (b * size.height) / 100]);
+  const [[cx, cy], [rx, ry]] = [center, radii].map(([a, b]) => [(a * bounds.x) / 100, (b * bounds.y) / 100]);
   const from = (key - 0.25) * TURN;
   const last = Math.atan2((y[ring.last - 1] - cy) / ry, (x[ring.last - 1] - cx) / rx);
   return { ring, cx, cy, rx, ry, from, to: from + ((last - from + 2 * TURN) % TURN) };

@@ -71,7 +71,7 @@ const FOR_LESSONS = [
     word: KNOWS.word,
     rows: () => [
       { label: words.marks.spreading, look: LOOKS.knows },
-      { label: words.marks.stopped.replace('\n', ' '), look: STOPPED },
+      { label: words.marks.stopped, look: STOPPED },
       { label: words.stage.empty, look: LOOKS.empty },
     ],
   }),

@@ -5,7 +5,7 @@ import { frameLoop } from '../../ui/frame-loop.js';
 import { words } from '../../words/words.js';
 import { colorings } from './colorings.js';
 import { placeRounds } from './rounds.js';
-import { drawPaths, drawStoppedLabels } from './spread.js';
+import { drawPaths } from './spread.js';
 import { kinOf, placeTree } from './tree.js';
 import { drawBranches, drawWay, links } from './ways.js';
 
@@ -33,7 +33,7 @@ export default (page) => ({
     kin: kinOf,
     below: [drawBranches, links],
     behind: [drawPaths],
-    above: [drawWay, drawStoppedLabels],
+    above: [drawWay],
   },
   actions: {
     color: {

@@ -1,6 +1,7 @@
 /** Where all nodes stand now. The map is made anew when the window, the zones or what an arrangement goes by have changed; between two arrangements nodes glide. */
 import { showsQuestions } from '../question.js';
 import { eased } from '../scene.js';
+import { rumorIn } from '../stop-rule.js';
 import { QUEUE_BAR } from '../visual-language.js';
 import { withTags } from './boxes.js';
 import { withCountRoom } from './count-room.js';
@@ -87,7 +88,7 @@ export class NodeMap {
     const { places, upright, headline } = view;
     const number = view.number || headline !== null;
     const asks = showsQuestions(view);
-    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues), hasRule: view.showsStopRule && Boolean(shown.rumor) };
+    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues), hasRule: Boolean(rumorIn({ frame: shown, view: { ...view, at: null } })) };
     const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
     const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
@@ -102,7 +103,9 @@ export class NodeMap {
       const from = this.#glide ? this.#between(this.#glide, now) : this.#layout;
       const placeIn = (/** @type {Size} */ part) => {
         const margin = room.hasQueues ? QUEUE_BAR.margin * (part.letters ?? 0) : 0;
-        const free = { ...part, margin, number: number && !asks, asks, isMiddleFree: room.isMiddleFree };
+        // Without a count in its middle, a lesson's ring is that of free play.
+        const isMiddleFree = room.isMiddleFree || (view.since !== null && !number);
+        const free = { ...part, margin, number: number && !asks, asks, isMiddleFree };
         const shaped = followsShape ? placeShape(shown, free) : null;
         const star = followsShape && room.isMiddleFree ? placeAroundHub(shown, free) : null;
         const arranged = () => star ?? withServersApart(place(shown, free, zones), { shown, protocol });

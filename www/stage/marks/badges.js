@@ -149,12 +149,12 @@ export function drawBadge(context, scene, doubt, x, y) {
   const size = badgeSize(scene);
   context.beginPath();
   context.roundRect(x - size / 2, y - size / 2, size, size, (BADGE.corner * size) / BADGE.size);
-  context.fillStyle = palette[BADGE.fill];
+  context.fillStyle = palette[BADGE.looks[doubt].fill];
   context.fill();
   context.lineWidth = (BADGE.outline * size) / BADGE.size;
-  context.strokeStyle = palette[BADGE.ink];
+  context.strokeStyle = palette[BADGE.looks[doubt].ink];
   context.stroke();
-  context.fillStyle = palette[BADGE.ink];
+  context.fillStyle = palette[BADGE.looks[doubt].ink];
   context.textAlign = 'center';
   write(context, BADGE.symbols[doubt], x, y, 750, letters);
   scene.drawn.add(doubt);

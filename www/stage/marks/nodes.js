@@ -231,10 +231,10 @@ function drawStopped(context, { letters, question }, number, x, y, { look, radiu
  * @param {number} y
  * @param {Face} face
  */
-function drawContents(context, { letters, layout, question }, number, x, y, { lines, radius }) {
-  const least = question ? MIN_ANSWER_SIZE * letters : letters;
+function drawContents(context, { letters, layout, question, coloring }, number, x, y, { lines, radius }) {
   // A shortened value can still be recognized, but a shortened answer cannot.
-  const isWord = question && words.question.kinds[question.kind].faces.length > 0;
+  const isWord = coloring.hasAnswers || (question && words.question.kinds[question.kind].faces.length > 0);
+  const least = question || isWord ? MIN_ANSWER_SIZE * letters : letters;
   const ems = Math.max(...lines.map((line) => measure(context, line, 600, 1)));
   if (lines.length === 0 || (isWord && ems * least > 1.8 * radius)) {
     // A shape's discs can be small, and their numbers then share one size.

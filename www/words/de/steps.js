@@ -113,7 +113,7 @@ const tellers = {
           caption: `Der Timer läuft ab: Knoten ${s.node} erklärt Knoten ${s.peer} für tot.`,
         },
   reported: (s) => ({
-    entry: `Quorum: Knoten ${s.peer} ist tot`,
+    entry: `Mehrheit: Knoten ${s.peer} ist tot`,
     caption: `Genug Master stimmen zu: Knoten ${s.node} erklärt Knoten ${s.peer} für tot.`,
   }),
   'verdict-spread': (s) => ({

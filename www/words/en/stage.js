@@ -23,7 +23,8 @@ export const badges = {
 export const marks = {
   outdated: 'out of date',
   spreading: 'spreading',
-  stopped: 'stopped\nspreading',
+  replaced: 'replaced',
+  stopped: 'stopped spreading',
   /** @type {(value: string) => string} */
   holdRival: (value) => `say ${value}`,
   otherMessage: 'other message',

@@ -119,7 +119,7 @@ const tellers = {
           caption: `Node ${s.node}’s timer expires, so it declares node ${s.peer} dead.`,
         },
   reported: (s) => ({
-    entry: `Quorum: node ${s.peer} has failed`,
+    entry: `Majority: node ${s.peer} has failed`,
     caption: `Once enough masters agree, node ${s.node} marks node ${s.peer} dead.`,
   }),
   'verdict-spread': (s) => ({

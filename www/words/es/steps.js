@@ -116,7 +116,7 @@ const tellers = {
           caption: `Vence el plazo del nodo ${s.node}, que declara muerto al ${s.peer}.`,
         },
   reported: (s) => ({
-    entry: `Cuórum: el nodo ${s.peer} ha caído`,
+    entry: `Mayoría: el nodo ${s.peer} ha caído`,
     caption: `Con suficientes maestros, el nodo ${s.node} da por muerto al ${s.peer}.`,
   }),
   'verdict-spread': (s) => ({

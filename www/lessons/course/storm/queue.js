@@ -32,7 +32,7 @@ const MIN_CHART_HEIGHT = 150;
 /** From back to front. */
 const STYLES = {
   memberList: { fill: COLOR.paper, stroke: COLOR.edge, radius: 4 },
-  gossip: { fill: `var(--${BADGE.fill})`, stroke: COLOR.edge, width: 0, radius: 0 },
+  gossip: { fill: `var(--${BADGE.looks.suspect.fill})`, stroke: COLOR.edge, width: 0, radius: 0 },
   other: { fill: COLOR.ink, stroke: COLOR.ink, width: 0, radius: 0 },
 };
 

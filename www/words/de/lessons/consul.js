@@ -62,5 +62,5 @@ export default {
     label: 'Kürzester Timeout (s)',
     result: 'Mit {value} s sind Antworten {delay} lang veraltet. Ein Knoten mit 6 s Pause {fate}.',
   },
-  next: 'Lass den Leader mit Ausschalten abstürzen. Welcher Server übernimmt, und wie schnell?',
+  next: 'Zieh den Regler auf 2 s. Die Antworten stimmen früher, aber was wird aus einem pausierten Knoten?',
 };

@@ -53,5 +53,5 @@ export default {
     'Reihe nach, aber nicht maßstäblich. Echte Knoten haben je viele Tokens. Gossip verbreitet nur die ' +
     'Ringmitgliedschaft, die ein Absturz nicht ändert. DynamoDB ist ein anderes System: Es wählt Leader und nutzt ' +
     'kein Gossip.',
-  next: '{click} die Knoten 2, 3 und 4, dann auf „In den Warenkorb“. Wer speichert nun?',
+  next: '{click} Knoten 3. {openCard} Knoten 1 und wähle „In den Warenkorb“. Wer springt ein?',
 };

@@ -5,15 +5,15 @@ export default {
     'Pro Runde sendet jeder Knoten, der ein Update hat, es an einen zufälligen der drei anderen. Knoten 1 hat ' +
     'gerade „{pizza}“ geschrieben.',
   steps: {
-    talk: 'Vier Knoten ohne Chef müssen sich aufs Essen einigen. Knoten 1 schreibt ein Update: „{pizza}“.',
-    guess: 'Pro Runde sendet jeder Knoten mit dem Update („heißes Gerücht“) es an einen zufälligen anderen.',
+    talk: 'Diesmal senden alle gleichzeitig und hören nie auf. Knoten 1 schreibt ein Update: „{pizza}“.',
+    guess: 'Keiner hat das Sagen. Pro Runde sendet jeder mit dem Update es an einen zufälligen anderen.',
     second: [
       'Jetzt senden zwei Knoten.',
-      'In Runde 2 senden beide. Für Knoten 3 ist es eine Neuigkeit, Knoten 2 hat es schon.',
+      'In Runde 2 senden beide. Für Knoten 4 ist es eine Neuigkeit, Knoten 1 hat es schon.',
     ],
     spread: [
       'Jetzt senden drei Knoten.',
-      'In Runde 3 sendet Knoten 3 an 4. Alle sind sich einig: Der Cluster ist konvergiert.',
+      'In Runde 3 sendet Knoten 4 an 2. Alle sind sich einig: Der Cluster ist konvergiert.',
     ],
     write: [
       'Planänderung: Knoten 3 schreibt „{sushi}“. Der Simulator vergibt Version 2.',
@@ -41,5 +41,5 @@ export default {
     'Die Versionen vergibt ein Zähler im Simulator, als nummerierte ein einziger Client seine Updates; ein ' +
     'angehaltener Knoten erhält die Nummer erst beim Fortsetzen. Knoten teilen keinen solchen Zähler, daher ' +
     'brauchen unabhängige Schreiber eine Merge-Regel.',
-  next: 'Drück auf Ausschalten, dann auf Eingeben. Einigen sich die drei anderen Knoten trotzdem?',
+  next: 'Drück Eingeben, warte auf 4 von 4 und wiederhole das. Sind es immer gleich viele Runden?',
 };

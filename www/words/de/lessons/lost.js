@@ -32,8 +32,6 @@ export default {
     'hört nie auf; Verlust bremst sie nur.',
   takeaway: 'Gerüchte verfehlen Knoten. Anti-Entropie erledigt den Rest.',
   labels: {
-    sent: '{value} von 4 gesendet',
-    sends: 'Gesendet',
     informed: 'Knoten mit dem Update',
     rounds: 'Runden',
     rumor: 'Gerücht',

@@ -5,14 +5,14 @@ export default {
     'Ein Cluster aus 10.000 Knoten hat keinen zentralen Server. Jede Sekunde tauscht jeder Knoten Updates mit ' +
     'einem zufälligen anderen, in beide Richtungen (Push-Pull). Ein Knoten schreibt ein Update.',
   steps: {
-    poll: 'Warum kein Server? Hier fragt jeder Knoten einmal pro Sekunde Knoten 1 nach Updates.',
+    poll: 'Warum kein zentraler Server? Hier fragt jeder einmal pro Sekunde bei Knoten 1 nach, dem Master.',
     write: [
-      'Knoten 2 sendet ein Update an den Server.',
-      'Knoten 2 schreibt an den Server, und jeder erhält das Update mit seiner nächsten Abfrage.',
+      'Knoten 2 sendet ein Update an den Master.',
+      'Knoten 2 schreibt an den Master, und jeder erhält das Update mit seiner nächsten Abfrage.',
     ],
     dead: [
-      'Der Server stürzt ab, und Knoten 3 hat ein neues Update.',
-      'Der Server ist abgestürzt. Knoten 3 schreibt ein neues Update, doch niemand erhält es.',
+      'Der Master stürzt ab, und Knoten 3 hat ein neues Update.',
+      'Der Master ist abgestürzt. Knoten 3 schreibt ein neues Update, doch niemand erhält es.',
     ],
     kill: [
       'Derselbe Absturz mit Gossip: Jeder tauscht pro Sekunde Updates mit einem zufälligen Knoten.',
@@ -21,9 +21,9 @@ export default {
     guess: 'Jeder beginnt pro Sekunde einen Tausch mit einem zufälligen Knoten. Nun denk an 10.000 Knoten.',
     all: [
       'Nun nutzen 10.000 Knoten Gossip.',
-      'Die Last eines Servers wächst mit dem Cluster. Bei Gossip hat kein Knoten viel zu tun.',
+      'Die Last eines Masters wächst mit dem Cluster. Bei Gossip hat kein Knoten viel zu tun.',
     ],
-    end: 'Gossip informiert 10.000 Knoten in {all} s, der Server in {fast} s.',
+    end: 'Gossip informiert 10.000 Knoten in {all} s, der Master in {fast} s.',
   },
   question: 'Wie viele Nachrichten/s erhält einer von 10.000 höchstens?',
   options: {
@@ -34,11 +34,12 @@ export default {
   },
   result: '{busiest}',
   why:
-    'Mit Server hängen alle vom selben Knoten ab. Bei Gossip wählt jeder jede Sekunde zufällig neu: Die Last ' +
+    'Mit Master hängen alle vom selben Knoten ab. Bei Gossip wählt jeder jede Sekunde zufällig neu: Die Last ' +
     'verteilt sich, und kein Knoten ist unersetzlich.',
   takeaway: 'Gossip ist langsamer, aber ohne Engpass und Single Point of Failure.',
   labels: {
-    server: 'Server',
+    seconds: 'Sekunden, bis alle es wissen',
+    master: 'Master',
     swap: 'Tausch',
     central: 'Zentraler Server',
     gossip: 'Gossip',
@@ -46,9 +47,9 @@ export default {
     received: 'Nachrichten/s, höchstens je Knoten',
   },
   teacher:
-    'Der am stärksten belastete Knoten setzt die Grenze. Einen Server kann man vergrößern, replizieren oder ' +
+    'Der am stärksten belastete Knoten setzt die Grenze. Einen Master kann man vergrößern, replizieren oder ' +
     'seltener fragen, und viele Systeme tun das mit Erfolg. Seine Last wächst trotzdem mit dem Cluster; bei Gossip ' +
     'bleibt sie fast konstant. Im Mittel erhält ein Knoten pro Sekunde eine Anfrage und eine Antwort auf die ' +
     'eigene.',
-  next: 'Der Server ist ausgefallen. Drück auf Neustart: Kommt das Update von Knoten 3 nun durch?',
+  next: 'Der Master ist ausgefallen. Drück auf Neustart: Kommt das Update von Knoten 3 nun durch?',
 };

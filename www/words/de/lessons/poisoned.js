@@ -49,5 +49,5 @@ export default {
     'löschen und neu starten. Die verfälschte Versionsnummer ist unser Beispiel, kein Detail des Vorfalls. Der ' +
     'Empfänger verwirft ein Datagramm mit falscher Prüfsumme, daher ist es wie eine verlorene Nachricht gezeichnet. ' +
     'Späterer Gossip gleicht das aus.',
-  next: 'Drück dreimal auf Ausschalten, dann dreimal auf Neustart. Löscht das {sushi}?',
+  next: 'Wieder ohne Prüfsummen: Schalte alle drei aus und starte sie neu. Ist die defekte Version weg?',
 };

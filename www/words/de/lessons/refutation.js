@@ -48,5 +48,5 @@ export default {
     'keinen Verdacht. Nachrichten an einen pausierten Knoten warten in seinem Eingang. Wie im SWIM-Artikel reisen ' +
     'Aussagen hier nur huckepack auf Pings und Acks. memberlist sendet zusätzlich eigene Gossip-Nachrichten, die ' +
     'sie schneller verbreiten.',
-  next: '{openCard} Knoten 2 und wähle Anhalten. Wann gilt er bei allen als tot?',
+  next: '{openCard} Knoten 3 und halte ihn an, bis er verdächtigt wird. Welche Nummer hat er danach?',
 };

@@ -7,7 +7,7 @@ export default {
     'Drei Redis-Master teilen sich die Schlüssel, jeder hat eine Replik. Master 1 stürzt ab. Nach 2 s ohne ' +
     'Antwort verdächtigt ihn Master 2.',
   steps: {
-    calm: 'Redis-Master 1 hat ein Drittel der Schlüssel. Wer lässt notfalls seine Replik übernehmen?',
+    calm: 'Redis-Master 1 hält einen Shard, ein Drittel der Slots. Wer befördert notfalls seine Replik?',
     guess: [
       'Master 1 stürzt ab, und das PING von Master 2 bleibt ohne Antwort.',
       'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.',
@@ -25,7 +25,10 @@ export default {
       'Dann bittet sie die Master um ihre Stimmen.',
       'Zwei von drei Mastern wählen Knoten 4. Er übernimmt die Schlüssel von Knoten 1.',
     ],
-    end: ['Derselbe Failover noch einmal, ohne Pause.', 'Der Timeout war der längste Teil des Failovers.'],
+    end: [
+      'Derselbe Failover noch einmal, ohne Pause.',
+      'Zwei von drei Mastern stimmten zu, nach {suspicion} bis zum Verdacht und {wait} Wartezeit.',
+    ],
   },
   question: 'Wer muss Knoten 1 verdächtigen, damit er als tot gilt?',
   options: {

@@ -9,7 +9,7 @@ export default {
       'Knoten 3 ist abgestürzt, mit {pizza} auf der Platte. Nun schreibt Knoten 1 {sushi}.',
       'Knoten 3 ist ausgefallen und verpasst den Wechsel von {pizza} zu {sushi}.',
     ],
-    guess: 'Knoten 3 startet mit {pizza} neu. Alle anderen verbreiten noch {sushi}. Nichts geht verloren.',
+    guess: 'Knoten 3 startet mit {pizza} neu. Alle anderen verbreiten noch {sushi}, und nichts geht verloren.',
     push: [
       'Push: Jeder sendet {sushi} an einen zufälligen Knoten.',
       'Bei Push muss Knoten 3 warten, bis er gewählt wird. In dieser Runde verfehlen ihn alle drei.',
@@ -29,7 +29,7 @@ export default {
   why:
     'Alle anderen haben das Update, also gelingt jeder Pull. Ein Push verfehlt Knoten 3 in zwei von drei Fällen, ' +
     'alle drei also in (2/3)³ ≈ 30 % der Runden.',
-  takeaway: 'Nach einem Neustart holt man Verpasstes per Pull.',
+  takeaway: 'Solange andere ein Update verbreiten, holt es ein Knoten per Pull nach.',
   result: 'Nur durch Fragen (Pull)',
   teacher:
     'Der Seed ist so gewählt, dass die erste Runde Push Knoten 3 verfehlt, wie in {missed} von {runs} Läufen. Pull ' +

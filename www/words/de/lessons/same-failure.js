@@ -29,10 +29,12 @@ export default {
     riak: 'Riak (60\u00a0s)',
   },
   result: 'Consul, in {all}',
-  why: 'Eine Pause sieht aus wie ein Absturz. Dynamo ist langsam, weil jeder Knoten es selbst merken muss.',
+  why:
+    'Eine Pause sieht aus wie ein Absturz. Dynamo ist langsam, weil jeder Knoten es selbst merken muss. ' +
+    'Ein Stromausfall schließt keine Verbindung, also muss Riak warten.',
   takeaway: 'Kurze Timeouts geben Fehlalarme und garantieren kein Tempo.',
   labels: {
-    detection: 'Bis alle die Abstürze erkennen',
+    detection: 'Bis alle außer 12 von den Ausfällen wissen',
     mistaken: 'Hielten den pausierten Knoten für tot (von\u00a026)',
     load: 'Mediane aus {runs} Läufen. Dynamo: 1 Anfrage pro Knoten und Sekunde, Timeout geschätzt.',
     main: 'Consul',

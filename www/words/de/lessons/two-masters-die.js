@@ -27,7 +27,7 @@ export default {
     retry: ['Diesmal fragt Knoten 6 allein.', 'Diesmal fragt Knoten 6 allein. Er erhält drei Stimmen und wird Master.'],
     end: [
       'Jetzt fragt Knoten 7, in der nächsten Epoche.',
-      'Knoten 7 gewinnt die nächste Epoche. Das Warten war der größte Teil des Ausfalls.',
+      'Knoten 7 braucht in der nächsten Epoche drei Stimmen und bekommt vier: Auch 6 ist jetzt Master.',
     ],
   },
   question: 'Wie viele Stimmen braucht eine Replik?',

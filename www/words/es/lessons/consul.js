@@ -62,5 +62,5 @@ export default {
     label: 'Plazo mínimo (s)',
     result: 'Con {value} s hay {delay} de respuestas viejas. Un nodo que se pausa 6 s {fate}.',
   },
-  next: 'Pulsa Apagar para tumbar al líder. ¿Qué servidor lo releva, y cuánto tarda?',
+  next: 'Lleva el deslizador a 2 s. Las respuestas se corrigen antes, pero ¿y un nodo que solo se pausa?',
 };

@@ -5,15 +5,15 @@ export default {
     'En cada ronda, cada nodo que tiene una actualización la envía a uno de los otros tres, al azar. El nodo 1 ' +
     'acaba de escribir «{pizza}».',
   steps: {
-    talk: 'Cuatro nodos sin jefe deben acordar el menú. El nodo 1 escribe una actualización: «{pizza}».',
-    guess: 'En cada ronda, cada nodo con la actualización (un «rumor activo») la envía a otro al azar.',
+    talk: 'Esta vez todos envían a la vez y nunca paran. El nodo 1 escribe una actualización: «{pizza}».',
+    guess: 'Nadie manda. Una vez por ronda, cada nodo con la actualización la envía a otro al azar.',
     second: [
       'Ahora envían dos nodos.',
-      'En la ronda 2 envían ambos. Para el nodo 3 es una novedad, pero el 2 ya la tiene.',
+      'En la ronda 2 envían los dos. Para el nodo 4 es una novedad, pero el nodo 1 ya la tiene.',
     ],
     spread: [
       'Ahora envían tres nodos.',
-      'En la ronda 3, el nodo 3 avisa al 4. Todos coinciden: el clúster ha convergido.',
+      'En la ronda 3, el nodo 4 se lo cuenta al 2. Los cuatro coinciden: el clúster ha convergido.',
     ],
     write: [
       'Cambio de menú: el nodo 3 escribe «{sushi}» y el simulador le asigna la versión 2.',
@@ -41,5 +41,5 @@ export default {
     'ese estado. Las versiones salen de un contador del simulador, como si un solo cliente numerara sus escrituras; ' +
     'la de un nodo en pausa se numera al reanudarlo. Los nodos no comparten tal contador, así que los escritores ' +
     'independientes necesitan una regla de fusión.',
-  next: 'Pulsa Apagar y luego Contar. ¿Siguen convergiendo los otros tres nodos?',
+  next: 'Pulsa Contar, espera a 4 de 4 y repite. ¿Tarda siempre las mismas rondas?',
 };

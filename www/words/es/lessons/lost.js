@@ -32,8 +32,6 @@ export default {
     'detiene; las pérdidas solo la retrasan.',
   takeaway: 'Un rumor puede omitir nodos. La antientropía lo completa.',
   labels: {
-    sent: 'envió {value} de 4',
-    sends: 'Envíos',
     informed: 'Nodos con la actualización',
     rounds: 'Rondas',
     rumor: 'rumor',
@@ -45,7 +43,7 @@ export default {
     'reduce, pero nunca garantiza cero. Si se pierden todos los primeros envíos, el rumor muere de inmediato. Aquí ' +
     'la antientropía actúa cada 2 rondas, y converge mientras lleguen algunos mensajes.',
   slider: {
-    label: 'Pérdidas',
+    label: 'Pérdida de paquetes',
     result: 'Con {value} de pérdidas, el rumor suele omitir {left} de {nodes} nodos. La antientropía llega a todos.',
   },
   next: 'Sigue el 50 % de pérdida. Pulsa Contar: ¿a cuántos nodos llega? Luego activa Antientropía.',

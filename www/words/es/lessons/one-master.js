@@ -5,14 +5,14 @@ export default {
     'Un clúster de 10.000 nodos no tiene servidor central. Cada segundo, cada nodo intercambia novedades con otro ' +
     'al azar, en ambos sentidos (push-pull). Un nodo escribe una actualización.',
   steps: {
-    poll: '¿Por qué no un servidor? Aquí cada nodo pide novedades al nodo 1 una vez por segundo.',
+    poll: '¿Por qué no un servidor central? Aquí todos consultan al nodo 1, el maestro, cada segundo.',
     write: [
-      'El nodo 2 envía una actualización al servidor.',
-      'El nodo 2 escribe en el servidor, y cada nodo recibe el valor en su siguiente consulta.',
+      'El nodo 2 envía una actualización al maestro.',
+      'El nodo 2 escribe en el maestro, y cada nodo recibe el valor en su siguiente consulta.',
     ],
     dead: [
-      'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
-      'El servidor ha caído. El nodo 3 escribe un valor nuevo, pero nadie lo recibe.',
+      'El maestro se cae, y el nodo 3 tiene un valor nuevo.',
+      'El maestro ha caído. El nodo 3 escribe un valor nuevo, pero nadie lo recibe.',
     ],
     kill: [
       'La misma caída con gossip: cada nodo intercambia novedades con otro al azar cada segundo.',
@@ -21,9 +21,9 @@ export default {
     guess: 'Cada nodo inicia un intercambio por segundo con otro al azar. Imagina ahora 10.000 nodos.',
     all: [
       'Ahora 10.000 nodos usan gossip.',
-      'La carga de un servidor crece con el clúster. Con gossip, ni el más cargado tiene mucho trabajo.',
+      'La carga de un maestro crece con el clúster. Con gossip, ni el más cargado tiene mucho trabajo.',
     ],
-    end: 'El gossip tarda {all} s en informar a 10.000 nodos. El servidor tarda {fast} s.',
+    end: 'El gossip tarda {all} s en informar a 10.000 nodos. El maestro tarda {fast} s.',
   },
   question: 'Con 10.000 nodos, ¿cuántos mensajes/s recibe el más cargado?',
   options: {
@@ -34,11 +34,12 @@ export default {
   },
   result: '{busiest}',
   why:
-    'Con servidor, todos dependen del mismo nodo. Con gossip, cada uno elige otro al azar cada segundo: la carga ' +
+    'Con maestro, todos dependen del mismo nodo. Con gossip, cada uno elige otro al azar cada segundo: la carga ' +
     'se reparte y ningún nodo es imprescindible.',
   takeaway: 'El gossip es más lento, pero sin cuello de botella ni punto único de fallo.',
   labels: {
-    server: 'servidor',
+    seconds: 'Segundos hasta que todos lo saben',
+    master: 'maestro',
     swap: 'intercambio',
     central: 'Servidor central',
     gossip: 'Gossip',
@@ -46,8 +47,8 @@ export default {
     received: 'Mensajes/s en el más cargado',
   },
   teacher:
-    'El nodo más cargado marca el límite. Un servidor se puede ampliar, replicar o consultar menos, y muchos ' +
+    'El nodo más cargado marca el límite. Un maestro se puede ampliar, replicar o consultar menos, y muchos ' +
     'sistemas lo hacen con éxito. Aun así, su carga crece con el clúster; con gossip es casi constante. De media, ' +
     'un nodo recibe por segundo una petición y una respuesta a la suya.',
-  next: 'El servidor está caído. Pulsa Encender: ¿llega ahora el valor del nodo 3?',
+  next: 'El maestro está caído. Pulsa Encender: ¿llega ahora el valor del nodo 3?',
 };

@@ -49,5 +49,5 @@ export default {
     'los servidores, borrar su estado y reiniciarlos. La versión corrupta es un ejemplo nuestro, no un detalle del ' +
     'incidente. El receptor descarta un datagrama con la suma errónea, así que se dibuja como un mensaje perdido. ' +
     'El gossip posterior lo compensa.',
-  next: 'Pulsa Apagar tres veces y Encender otras tres. ¿Un reinicio borra {sushi}?',
+  next: 'Otra vez sin verificación: apaga los tres nodos y enciéndelos. ¿Desaparece la versión corrupta?',
 };

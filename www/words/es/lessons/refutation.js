@@ -48,5 +48,5 @@ export default {
     'sospecha. Los mensajes a un nodo pausado esperan en su cola. Como en el artículo de SWIM, aquí las ' +
     'afirmaciones solo viajan adjuntas a pings y acks. memberlist envía además mensajes de gossip aparte, que las ' +
     'difunden más rápido.',
-  next: '{openCard} el nodo 2 y elige Pausar. ¿Cuándo lo dan todos por muerto?',
+  next: '{openCard} el nodo 3, páusalo y reanúdalo cuando sospechen de él. ¿Qué número tiene ahora?',
 };

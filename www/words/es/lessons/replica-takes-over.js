@@ -5,7 +5,7 @@ export default {
     'Tres maestros de Redis se reparten las claves y cada uno tiene una réplica. El maestro 1 se cae. Tras 2 s ' +
     'sin respuesta, el maestro 2 sospecha de él.',
   steps: {
-    calm: 'El maestro 1 de Redis tiene un tercio de las claves. Si cae, ¿quién da el relevo a su réplica?',
+    calm: 'El maestro 1 tiene un shard: un tercio de los slots. Si cae, ¿quién asciende a su réplica?',
     guess: [
       'El maestro 1 se cae, y el PING del maestro 2 no recibe respuesta.',
       'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.',
@@ -23,7 +23,10 @@ export default {
       'Luego pide el voto a los maestros.',
       'Dos de tres maestros votan al nodo 4, que asume las claves del nodo 1.',
     ],
-    end: ['El mismo relevo otra vez, sin pausas.', 'El plazo fue la parte más larga del relevo.'],
+    end: [
+      'El mismo relevo otra vez, sin pausas.',
+      'Votaron dos de tres maestros, tras {suspicion} hasta la sospecha y {wait} de espera aleatoria.',
+    ],
   },
   question: '¿Quién debe sospechar del nodo 1 para darlo por muerto?',
   options: {

@@ -9,7 +9,7 @@ export default {
       'El nodo 3 se ha caído, con {pizza} en su disco. Ahora el nodo 1 escribe {sushi}.',
       'El nodo 3 está caído y se pierde el cambio de {pizza} a {sushi}.',
     ],
-    guess: 'El nodo 3 se reinicia con {pizza}. Los demás aún difunden {sushi}, un rumor activo. Nada se pierde.',
+    guess: 'El nodo 3 reinicia con {pizza}. Los demás aún difunden {sushi}, y no se pierde ningún mensaje.',
     push: [
       'Push: cada nodo envía {sushi} a otro al azar.',
       'Con push, el nodo 3 debe esperar a que lo elijan. En esta ronda, ninguno de los tres lo hace.',
@@ -29,7 +29,7 @@ export default {
   why:
     'Todos los demás tienen el valor, así que cualquier pull sirve. Un push falla dos de cada tres veces; los tres ' +
     'fallan en (2/3)³ ≈ 30 % de las rondas.',
-  takeaway: 'Un nodo reiniciado debe pedir lo que se perdió.',
+  takeaway: 'Mientras otros difundan un cambio, un nodo reiniciado lo obtiene con pull.',
   result: 'Solo preguntar (pull)',
   teacher:
     'La semilla se eligió para que la primera ronda de push falle, como en el {missed} de {runs} ejecuciones. Pull ' +

@@ -29,10 +29,12 @@ export default {
     riak: 'Riak (60\u00a0s)',
   },
   result: 'Consul, en {all}',
-  why: 'Una pausa parece una caída. Dynamo es lento porque cada nodo debe descubrirla solo.',
+  why:
+    'Una pausa parece una caída. Dynamo es lento porque cada nodo debe descubrirla solo. ' +
+    'Un apagón no cierra conexiones, así que Riak debe esperar.',
   takeaway: 'Un plazo corto da falsos positivos y no garantiza rapidez.',
   labels: {
-    detection: 'Hasta que todos detectan las caídas',
+    detection: 'Hasta que lo saben todos menos el 12',
     mistaken: 'Dieron por muerto al nodo en pausa (de\u00a026)',
     load: 'Medianas de {runs} ejecuciones. Dynamo: 1 petición por nodo y segundo, con plazo estimado.',
     main: 'Consul',

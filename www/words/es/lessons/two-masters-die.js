@@ -25,7 +25,7 @@ export default {
     retry: ['Esta vez, el nodo 6 pide solo.', 'Esta vez, el nodo 6 pide solo. Logra tres votos y pasa a ser maestro.'],
     end: [
       'Ahora pide el nodo 7, en la época siguiente.',
-      'El nodo 7 gana la época siguiente. La espera ocupó casi toda la interrupción.',
+      'En la época siguiente, el nodo 7 necesita tres votos y recibe cuatro: el 6 ya es maestro.',
     ],
   },
   question: '¿Cuántos votos necesita una réplica?',

@@ -1,0 +1,104 @@
+// “Your turn” keeps the lesson's picture, on the real App.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { addressOf } from '../../../www/lessons/address.js';
+import { COURSE } from '../../../www/lessons/course.js';
+import { LOOKS } from '../../../www/stage/colors.js';
+import { faceOf } from '../../../www/stage/marks/nodes.js';
+import { words } from '../../../www/words/words.js';
+import { app, caption, frame, press } from '../app/app.js';
+import '../../../www/lessons/mount.js';
+import { isSelected } from '../lessons/selected.js';
+
+/** Longer than any glide. */
+const GLIDE_MS = 1500;
+
+async function until(isDone) {
+  for (let frames = 0; !isDone(); frames++) {
+    assert.ok(frames < 300, `Stuck at “${caption()}”`);
+    await frame();
+  }
+}
+
+async function openStep({ id, steps }, name) {
+  const place = steps.findIndex((step) => step.name === name);
+  history.pushState(null, '', addressOf(id, place));
+  dispatchEvent(new window.PopStateEvent('popstate'));
+  await until(() => document.querySelector(`.lesson:not(.exploring)[data-step="${id}/${place + 1}"]`));
+  await frame(GLIDE_MS);
+}
+
+async function beginTask(lesson) {
+  await openStep(lesson, lesson.steps.at(-1).name);
+  const buttons = [...document.querySelectorAll('.lesson button')];
+  buttons.find(({ textContent }) => textContent.trim() === words.lesson.playOn).click();
+  await until(() => app.view.hasTask && app.run.playing);
+  await frame();
+  await frame(GLIDE_MS);
+}
+
+/** Returns each node's place, from 0 to 1 within the box around these nodes. The story's column narrows that box. */
+function arrangementOf({ x, y }, indexes) {
+  const [xs, ys] = [x, y].map((axis) => {
+    const values = indexes.map((i) => axis[i]);
+    return values.map((value) => (value - Math.min(...values)) / (Math.max(...values) - Math.min(...values)));
+  });
+  return xs.map((across, i) => [across, ys[i]]);
+}
+
+const distance = (a, b) => Math.hypot(a[0] - b[0], a[1] - b[1]);
+const listedLines = () => [...document.querySelectorAll('.story > ol > li')].map((line) => line.textContent.trim());
+const lessonOf = (id) => COURSE.find((lesson) => lesson.id === id);
+
+for (const lesson of COURSE.filter(({ id, nextIn, nextShow }) => !nextIn && !nextShow && isSelected(id))) {
+  test(`the task of ${lesson.id} keeps the nodes’ arrangement, and lists none of its setup`, async () => {
+    const step = lesson.steps.find(({ name }) => name === lesson.nextFrom) ?? lesson.steps.at(-1);
+    assert.ok((step.show ?? lesson.show ?? ['stage']).includes('stage'), 'the step has drawn this run on the stage');
+    await openStep(lesson, step.name);
+    const drawn = app.stage.scene.layout;
+    await beginTask(lesson);
+    const { layout } = app.stage.scene;
+    assert.ok(layout.x.every(Number.isFinite), 'every node is shown');
+    const visible = [...drawn.x.keys()].filter((i) => Number.isFinite(drawn.x[i]));
+    const [before, after] = [drawn, layout].map((one) => arrangementOf(one, visible));
+    // Each node is nearer to its own former place than to any other node's.
+    const moved = visible.filter((_, i) =>
+      before.some((place) => distance(after[i], place) < distance(after[i], before[i])),
+    );
+    assert.deepEqual(moved, []);
+    assert.deepEqual(listedLines(), []);
+  });
+}
+
+test('a task lists the user’s actions, and gives up its places for a node that has none', async () => {
+  await beginTask(lessonOf('split-and-heal'));
+  await press('strike', 2);
+  await frame();
+  assert.match(listedLines().join(), /^Killed node 2[^,]*$/);
+  await press('addNode');
+  await frame();
+  await frame(GLIDE_MS);
+  assert.equal(app.stage.scene.layout.x.filter(Number.isFinite).length, 9);
+});
+
+test('a partition has its wall in a task whose places leave no way for one', async () => {
+  await beginTask(lessonOf('two-masters-die'));
+  await press('partition');
+  await frame();
+  await frame(GLIDE_MS);
+  assert.ok(app.stage.scene.walls.length > 0);
+});
+
+test('lessons have the dots and the colors of free play', async () => {
+  const looks = (...nodes) => nodes.map((node) => faceOf(app.stage.scene, node - 1).look);
+  await openStep(lessonOf('lost'), 'guess');
+  assert.deepEqual([faceOf(app.stage.scene, 0).sends, ...looks(1)], [0, LOOKS.knows]);
+  // Node 5 has sent in each of three rounds, and stops after four.
+  await openStep(lessonOf('split-and-heal'), 'guess');
+  assert.equal(faceOf(app.stage.scene, 4).sends, 1);
+  await openStep(lessonOf('refutation'), 'late');
+  assert.deepEqual(looks(1, 2), [LOOKS.verdict, LOOKS.doubt]);
+  await openStep(lessonOf('swim'), 'end');
+  assert.deepEqual(looks(1, 3), [LOOKS.knows, LOOKS.down]);
+});
