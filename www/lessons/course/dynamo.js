@@ -76,7 +76,7 @@ export default {
   id: 'dynamo',
   minutes: 4,
   terms: ['consistentHashing', 'quorum', 'hintedHandoff'],
-  nextView: { ring: RING, places: { 6: [6, 86], 8: [20, 86] }, upright: { 6: [10, 94], 8: [88, 94] } },
+  nextView: { ring: RING, places: { 6: [6, 86], 8: [20, 86] }, upright: { 6: [8, 3], 8: [8, 94] } },
   words: {
     name: 'Dynamo: hinted handoff',
     goal: 'Trace a write to Dynamo’s replicas, and work out when it reaches its quorum.',

@@ -40,7 +40,7 @@ export default {
   minutes: 3,
   terms: ['falsePositive', 'incarnation'],
   nextFrom: 'end',
-  nextView: { cards: lists([1, 2, 3, 4, 5]), badges: false, about: CUT_OFF },
+  nextView: { badges: false, about: CUT_OFF },
   words: {
     name: 'One-way network failures',
     goal: 'Predict how SWIM behaves when a link fails in only one direction.',

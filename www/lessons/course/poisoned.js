@@ -8,6 +8,7 @@ const FLIPPED = 2 ** 30;
 const SIDES = ['left', 'right', 'right'];
 const CARDS = SIDES.map((side, i) => ({ node: i + 1, rows: [{ row: 'update', label: '' }], versions: true, side }));
 const ARROW = { row: 'update', label: 'versioned' };
+const MESSAGES = { exchange: ARROW, reply: ARROW };
 const REJECTED = { label: 'corrupt', rejected: 'rejected' };
 const FLIP = {
   does: ['corrupt 1'],
@@ -30,7 +31,7 @@ export default {
   terms: ['checksum'],
   nextFrom: 'change',
   // A count would take the corrupt version for the latest write, because it is higher.
-  nextView: { cards: CARDS, color: 'plain' },
+  nextView: { cards: CARDS, messages: MESSAGES, color: 'plain' },
   words: {
     name: 'Corrupt gossip: Amazon S3',
     goal: 'Follow one corrupted message through a cluster, and judge the ways to recover from it.',
@@ -88,7 +89,7 @@ export default {
     places: { 1: [32, 18], 2: [66, 18], 3: [49, 84] },
     upright: { 1: [14, 22], 2: [86, 36], 3: [30, 76] },
     cards: CARDS,
-    messages: { exchange: ARROW, reply: ARROW },
+    messages: MESSAGES,
     color: 'plain',
   },
   steps: [

@@ -28,7 +28,7 @@ const inSeconds = (us) => `${decimal(us / 1e6, 1)} s`;
 const lesson = {
   id: 'replica-takes-over',
   minutes: 4,
-  nextView: { places: { 5: [94, 14], 6: [94, 82] }, upright: { 5: [84, 6], 6: [50, 92] } },
+  nextView: { places: { 5: [94, 14], 6: [94, 82] }, upright: { 5: [56, 6], 6: [50, 92] } },
   words: {
     name: 'Redis: failover',
     goal: 'Trace how one node’s suspicion becomes a cluster’s decision, and estimate how long that takes.',
@@ -165,7 +165,8 @@ const lesson = {
         headline: { value: 'outage', note: 'unavailable', at: [27, 14], upright: [52, 12] },
         traffic: { kinds: ['vote'] },
         trail: ['vote'],
-        tallies: [VOTES],
+        tallies: [{ ...VOTES, side: 'below' }],
+        cards: [],
       },
     },
   ],

@@ -31,7 +31,7 @@ const outage = (/** @type {Take} */ { end }) => end.at - CRASH_US;
 export default {
   id: 'two-masters-die',
   minutes: 4,
-  nextView: { places: { 8: [32, 26], 9: [68, 84], 10: [32, 84] }, upright: { 8: [13, 31], 9: [87, 31], 10: [13, 86] } },
+  nextView: { places: { 8: [32, 26], 9: [68, 84], 10: [32, 84] }, upright: { 8: [72, 32], 9: [87, 92], 10: [13, 92] } },
   words: {
     name: 'Redis: a split vote',
     goal: 'Apply the majority rule to two elections at once, and explain why candidates wait a random time.',
