@@ -39,4 +39,6 @@ export const textScale = () => Number(root.style.getPropertyValue('--text-scale'
 function scaleText(wanted) {
   const scale = Math.min(TEXT_RANGE[1], Math.max(TEXT_RANGE[0], wanted));
   root.style.setProperty('--text-scale', String(scale));
+  // A stored scale is rounded, so stepping back may end just above 1.
+  root.toggleAttribute('data-larger-text', scale > 1.01);
 }
