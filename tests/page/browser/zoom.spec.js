@@ -1,8 +1,18 @@
-// The browser's zoom, which a page sees as a smaller window.
+// Small windows, and the browser's zoom, which a page sees as a smaller window.
+import { speedUpClock } from './clock.js';
 import { expect, newProfile, openRun, test } from './fixtures.js';
-import { settled, stepOf } from './lesson.js';
+import { finishStep, settled, stepOf } from './lesson.js';
 
 const SWIM = 'protocol swim\nnodes 6';
+/** The windows in which nothing may need scrolling. */
+const FITTING_WINDOWS = [
+  { width: 600, height: 440 },
+  { width: 638, height: 551 }, // Half of a small laptop's screen.
+  { width: 800, height: 470 }, // A small projector, below the browser's toolbars.
+  { width: 800, height: 600 },
+  { width: 960, height: 470 }, // Full HD at 200%.
+  { width: 1280, height: 440 },
+];
 const captionSize = (page) => page.locator('#sentence').evaluate((one) => parseFloat(getComputedStyle(one).fontSize));
 const overflow = (locator) =>
   locator.evaluate((one) => ({ across: one.scrollWidth > one.clientWidth, down: one.scrollHeight > one.clientHeight }));
@@ -62,4 +72,107 @@ test('a small embed and a phone on its side still fit their windows', async ({ b
     await expect(page.locator('#deck')).toHaveCSS('display', 'flex');
     await page.context().close();
   }
+});
+
+/** Lists what is cut off, covered or too small in a run of four nodes. Runs in the page. */
+function fitFaults() {
+  const faults = [];
+  const { scrollWidth, scrollHeight } = document.documentElement;
+  if (scrollWidth > innerWidth || scrollHeight > innerHeight) faults.push('the page scrolls');
+  const nodes = [...document.querySelectorAll('.handles .handle')];
+  if (nodes.filter((node) => node.offsetWidth >= 24).length !== 4) faults.push('a node is missing or too small');
+  for (const one of [...nodes, ...document.querySelectorAll('#sentence, :is(#deck, #foot) :is(.button, .option)')]) {
+    if (!one.checkVisibility({ visibilityProperty: true })) continue;
+    const { left, top, right, bottom } = one.getBoundingClientRect();
+    const isInside = left >= 0 && top >= 0 && right <= innerWidth + 1 && bottom <= innerHeight + 1;
+    const isOnTop = one.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
+    if (!isInside || !isOnTop) faults.push(`“${one.textContent}” is out of view`);
+    if (one.scrollHeight > one.clientHeight + 1) faults.push(`“${one.textContent}” overflows`);
+  }
+  return faults;
+}
+
+/** Resizes the window, and waits until the page has been drawn at that size. */
+async function resize(page, size) {
+  await page.setViewportSize(size);
+  await page.evaluate(async () => {
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+  });
+}
+
+/** Checks the page in every window of the table, in Present and outside it. */
+async function expectFit(page, scene) {
+  for (const isPresenting of [true, false]) {
+    await page.keyboard.press('p');
+    await expect(page.locator('html[data-presenter]')).toHaveCount(Number(isPresenting));
+    for (const size of FITTING_WINDOWS) {
+      await resize(page, size);
+      const where = `${scene} at ${size.width}×${size.height}${isPresenting ? ' in Present' : ''}`;
+      await expect.poll(() => page.evaluate(fitFaults), where).toEqual([]);
+    }
+  }
+}
+
+for (const language of ['en', 'de']) {
+  test(`from 600×440 up, the caption, the nodes and the buttons are in view (${language})`, async ({ page }) => {
+    // A window in full screen cannot be resized.
+    await page.addInitScript(() => Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
+    await speedUpClock(page);
+    await page.goto(`index.html?lang=${language}`);
+    await page.locator('.deck .proposed').waitFor();
+    await expectFit(page, 'the opening');
+    await page.locator('.deck .proposed').click();
+    await page.locator('.caption-offer').waitFor();
+    await expectFit(page, 'the rumor');
+    for (const role of ['question', 'last']) {
+      const step = stepOf('kill-node-3', role);
+      await page.goto(`index.html?lang=${language}${step.hash}`);
+      await finishStep(page, step.key);
+      await expectFit(page, step.key);
+    }
+    await page.locator('.lesson .aside').click();
+    await expect(page.locator('html')).toHaveAttribute('data-exploring');
+    await expectFit(page, 'the task');
+  });
+}
+
+test('in a small window, captions stay large, and larger text never shrinks one', async ({ page }) => {
+  const step = stepOf('kill-node-3', 'question');
+  const smallestWindows = [FITTING_WINDOWS[0], { width: 320, height: 256 }];
+  const previous = new Map();
+  for (const scale of [1, 1.1, 1.5]) {
+    await page.setViewportSize({ width: 960, height: 470 });
+    await page.goto(`index.html?lang=de&text=${scale}${step.hash}`);
+    await finishStep(page, step.key);
+    await expect.poll(() => captionSize(page)).toBeCloseTo(32 * scale);
+    for (const size of smallestWindows) {
+      await resize(page, size);
+      await expect.poll(() => captionSize(page)).toBeGreaterThan(previous.get(size) ?? 18);
+      previous.set(size, await captionSize(page));
+    }
+  }
+});
+
+test('in a window that scrolls, a button brings its result into view', async ({ page }) => {
+  await openRun(page, SWIM);
+  await resize(page, { width: 320, height: 256 });
+  const kill = page.locator('#deck [data-action="kill"]');
+  await kill.scrollIntoViewIfNeeded();
+  await expect(page.locator('#sentence')).not.toBeInViewport();
+  await kill.click();
+  await expect(page.locator('#sentence')).toBeInViewport({ ratio: 0.95 });
+  await expect(page.locator('#stage')).toBeInViewport();
+});
+
+test('in a short window, Present fits a lesson, and the wheel zooms the cluster', async ({ page }) => {
+  const question = stepOf('kill-node-3', 'question');
+  await page.setViewportSize({ width: 800, height: 400 });
+  await page.goto(`index.html?present${question.hash}`);
+  await finishStep(page, question.key);
+  await expect(page.locator('body')).toHaveCSS('height', '400px');
+  await openRun(page, 'nodes 500', '?present');
+  await page.locator('#stage').hover();
+  await page.mouse.wheel(0, -400);
+  await expect(page.locator('#stage')).toContainClass('zoomed');
 });
