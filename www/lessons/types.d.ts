@@ -79,8 +79,7 @@ export interface ViewSpec {
   until?: string | number;
   /** Its width relative to the other views. Default: 1. */
   weight?: number;
-  /** These three are keys of `words.labels`. A `text` view shows its `paragraph` instead of `items`. */
-  paragraph?: string;
+  /** These two are keys of `words.labels`. */
   title?: string;
   merge?: string;
   /** Reads what a lesson's own view needs from the rehearsed runs. The view gets the result as `spec.data`. */

@@ -10,24 +10,17 @@ import { textView } from './text-view.js';
 export const kindsOf = ({ views }) => ({ text: textView, ...views });
 
 /**
- * @param {string} text
- * @returns {import('./custom/types.js').Item}
- */
-const textItem = (text) => ({ type: 'text', text, spans: [{ text }] });
-
-/**
  * @param {import('./types.js').ViewSpec} spec
  * @param {import('./track.js').Track} track
  * @returns {import('../views/types.js').ViewSpec}
  */
-export function resolveSpec({ since, until, title, merge, paragraph, plot, data, ...rest }, track) {
+export function resolveSpec({ since, until, title, merge, plot, data, ...rest }, track) {
   const { lesson, takes, step, cast, variation } = track;
   const label = (/** @type {string} */ name) => track.label(name);
   const plotAt = (/** @type {number} */ now) =>
     lesson.plots?.[plot ?? ''](takes, label, { step: step.name, cast, now });
   return {
     ...rest,
-    ...(paragraph && { items: [textItem(label(paragraph))] }),
     since: typeof since === 'string' ? takes[cast][since].from : since,
     until: typeof until === 'string' ? takes[cast][until].at : until,
     title: title && label(title),

@@ -61,7 +61,7 @@ function panelMistakes({ steps, show = [], nextShow = [], nextFrom, words, plots
   const { labels = {} } = words;
   const known = {
     since: names, until: names, nextFrom: names,
-    title: labels, merge: labels, paragraph: labels, plot: plots, term: glossary.terms,
+    title: labels, merge: labels, plot: plots, term: glossary.terms,
   };
   const specs = [...show, ...nextShow, { nextFrom }, ...steps.flatMap((step) => step.show ?? [])];
   return [...specs, ...terms.map((term) => ({ term }))].flatMap(Object.entries)

@@ -85,7 +85,7 @@ const againstStorm = ({ main }, text) => ({
 
 /** @type {(value: string) => import('../types.js').StageView} */
 const toll = (value) => ({ headline: { value, note: 'declaredDead', at: [21, 14] }, badges: false });
-const BASICS = { kind: 'sequence', why: { node: 2, about: { node: 1 } }, since: 'basics', until: 'basics', weight: 2 };
+const BASICS = { kind: 'sequence', nodes: [2, 1], startedBy: [2], hide: ['timer'], since: 'basics', until: 'basics' };
 const ON_SERVER = { focus: [SERVER] };
 const ONSET = withQueue({ limit: DEADLINE, follow: 'ack' });
 const RACE = withQueue({ limit: TIMEOUT, follow: 'refutation', isChartOptional: true });
@@ -105,17 +105,14 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      basics: [
-        'First, the basics: nodes check on each other with pings, and expect an ack in reply.',
-        'With no ack, node 2 suspects node 1, which refutes that by raising its version, or incarnation.',
-      ],
+      basics: 'Node 2 checks that node 1 is alive: it sends a ping, and expects an ack within 1 s.',
       roll: [
         'A rollout installs new software, so nodes restart. They rejoin through server 1, a seed node.',
         'A software update, or rollout, restarts ten nodes a second. Server 1 sends each a member list.',
       ],
       late: 'Server 1’s ack to a ping queues behind the member lists, far past the 1 s deadline.',
-      suspect: 'With no ack in time, other nodes suspect a healthy server.',
-      guess: 'Server 1 queues its refutation. The suspicion timeout is about 6 s.',
+      suspect: 'With no ack in time, other nodes suspect that the healthy server has crashed.',
+      guess: 'Server 1 queues a refutation: “I am alive.” A suspect is declared dead after about 6 s.',
       dead: [
         'The refutation crawls through the queue. Every node has such a queue, but only one is drawn.',
         'The refutation is too late. Restarted nodes are suspected too, as gossip fills their own queues.',
@@ -139,12 +136,11 @@ export default {
       slow: 'The refutation gets out',
       dead: 'Server 1 is declared dead',
     },
-    why: 'Restarts fill the server’s queue. Late acks cause suspicions, and gossip about them delays more acks.',
+    why:
+      'Restarts fill the server’s queue. Late acks cause suspicions, and gossip about them delays more acks. ' +
+      'Slack’s 2022 outage inspired this, but differed: restarts emptied caches, which overloaded a database.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
-      incident:
-        'This lesson is inspired by Slack’s outage of February 22, 2022, which began with Consul restarts. It is not ' +
-        'a reconstruction: at Slack, the restarts emptied caches, and cache misses overloaded the database.',
       server: 'server',
       join: 'rejoin',
       queue: 'Server 1’s send queue',
@@ -196,13 +192,7 @@ export default {
   phone: 'panels',
   views: { queue: queueView },
   steps: [
-    {
-      name: 'basics',
-      on: 'pair',
-      until: { event: 'belief', belief: 'alive', node: 2 },
-      duration: 6,
-      show: [BASICS, { kind: 'text', paragraph: 'incident' }],
-    },
+    { name: 'basics', on: 'pair', until: { message: 'ack', to: 2 }, duration: 3, show: [BASICS] },
     {
       name: 'roll',
       on: BOTH,
@@ -272,11 +262,7 @@ export default {
     },
   ],
   casts: {
-    pair: {
-      nodes: 2,
-      knobs: { latency: '100ms', 'tcp-fallback': 'false' },
-      commands: ['450ms drop 1 > 2 ack'],
-    },
+    pair: { nodes: 2, knobs: { latency: '100ms' } },
     unprobed: { knobs: { 'probe-interval': '60min' } },
     slow: {},
   },
@@ -306,8 +292,7 @@ export default {
     unprobed.compare.frame.false_suspicions === 0 &&
     delayUntil(cure).peak < delayUntil(end).peak / 4,
   picked: ({ main: { late, suspect, dead, loop, end }, slow, pair: { basics } }) =>
-    basics.frame.false_suspicions === 1 &&
-    basics.frame.false_positives === 0 &&
+    basics.frame.false_suspicions === 0 &&
     slow.cure.frame.falsely_accused === 0 &&
     late.frame.suspect[SERVER - 1] === 1 &&
     suspect.frame.suspect[SERVER - 1] > 1 &&

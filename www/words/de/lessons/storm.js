@@ -6,17 +6,14 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    basics: [
-      'Zuerst die Grundlagen: Knoten prüfen einander mit Pings und erwarten ein Ack als Antwort.',
-      'Ohne Ack verdächtigt Knoten 2 den Knoten 1. Der widerspricht mit höherer Version (Inkarnation).',
-    ],
+    basics: 'Knoten 2 prüft, ob Knoten 1 lebt: Er sendet einen Ping und erwartet binnen 1 s ein Ack.',
     roll: [
       'Ein Rollout spielt neue Software ein. Knoten starten neu und treten über Server 1 wieder bei.',
       'Ein Software-Rollout startet zehn Knoten pro Sekunde neu. Server 1 sendet die Mitgliederliste.',
     ],
     late: 'Das Ack auf einen Ping wartet hinter den Mitgliederlisten, weit über die Frist von 1 s hinaus.',
-    suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
-    guess: 'Server 1 reiht seinen Widerspruch ein. Der Verdachts-Timeout beträgt etwa 6 s.',
+    suspect: 'Ohne rechtzeitiges Ack verdächtigen andere den gesunden Server, abgestürzt zu sein.',
+    guess: 'Server 1 reiht einen Widerspruch ein: „Ich lebe.“ Nach etwa 6 s Verdacht gilt er als tot.',
     dead: [
       'Der Widerspruch kriecht durch die Schlange. Jeder Knoten hat eine; gezeigt wird nur diese.',
       'Der Widerspruch kommt zu spät. Verdacht trifft auch Neugestartete: Gossip füllt ihre Schlangen.',
@@ -41,13 +38,10 @@ export default {
     dead: 'Server 1 wird für tot erklärt',
   },
   why:
-    'Neustarts füllen die Schlange des Servers. Späte Acks erzeugen ' +
-    'Verdacht, und der Gossip darüber hält weitere Acks auf.',
+    'Neustarts stauen Acks. Das erzeugt Verdacht, und Gossip darüber staut weitere Acks. ' +
+    'Der Anlass, Slacks Ausfall von 2022, verlief anders: Neustarts leerten Caches, was eine Datenbank überlastete.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
-    incident:
-      'Anlass dieser Lektion ist Slacks Ausfall vom 22. Februar 2022, der mit Consul-Neustarts begann. Sie bildet ' +
-      'ihn nicht nach: Bei Slack leerten die Neustarts Caches, und Cache-Misses überlasteten die Datenbank.',
     server: 'Server',
     join: 'Beitritt',
     queue: 'Sendewarteschlange von Server 1',

@@ -6,17 +6,14 @@ export default {
     '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
-    basics: [
-      'Primero, lo básico: los nodos se comprueban con pings y esperan un ack como respuesta.',
-      'Sin ack, el nodo 2 sospecha del 1, que lo refuta subiendo su versión, o encarnación.',
-    ],
+    basics: 'El nodo 2 comprueba que el 1 sigue vivo: envía un ping y espera un ack en menos de 1 s.',
     roll: [
       'Un despliegue instala software nuevo: los nodos se reinician y reingresan por el servidor 1.',
       'Desplegar software reinicia diez nodos por segundo. El servidor 1 les da la lista de miembros.',
     ],
     late: 'El ack a un ping hace cola tras las listas de miembros, mucho más que el plazo de 1 s.',
-    suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
-    guess: 'El servidor 1 pone en cola su refutación. El plazo de sospecha es de unos 6 s.',
+    suspect: 'Sin un ack a tiempo, otros nodos sospechan que el servidor sano se ha caído.',
+    guess: 'El servidor 1 encola una refutación: «Sigo vivo». Tras unos 6 s de sospecha, lo dan por muerto.',
     dead: [
       'La refutación avanza despacio por la cola. Cada nodo tiene una, pero solo se dibuja esta.',
       'La refutación llega tarde. También se sospecha de los reiniciados: el gossip llena sus colas.',
@@ -40,12 +37,11 @@ export default {
     slow: 'Sale la refutación',
     dead: 'Declaran muerto al servidor 1',
   },
-  why: 'Los reinicios llenan la cola del servidor. Los acks tardíos causan sospechas, y su gossip retrasa más acks.',
+  why:
+    'Los reinicios retrasan los acks. Eso causa sospechas, y su gossip retrasa más acks. ' +
+    'La caída de Slack de 2022 inspiró esto, pero fue distinta: los reinicios vaciaron cachés y se saturó una base de datos.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
-    incident:
-      'Esta lección se inspira en la caída de Slack del 22 de febrero de 2022, que empezó con reinicios de Consul. ' +
-      'No la reconstruye: en Slack, los reinicios vaciaron cachés y la base de datos se saturó.',
     server: 'servidor',
     join: 'reingreso',
     queue: 'Cola de envío del servidor 1',
