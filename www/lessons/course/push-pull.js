@@ -126,7 +126,7 @@ export default {
     why:
       'Near the end, a push rarely hits an uninformed node, but a pull almost always finds an informed one. So pull ' +
       'finishes sooner, with fewer copies of the update. But its requests never stop.',
-    takeaway: 'Pull costs more when updates are rare, and less when they are large.',
+    takeaway: 'Pull reaches the last nodes sooner, but its requests never stop.',
     labels: {
       push: 'Push',
       pull: 'Pull',

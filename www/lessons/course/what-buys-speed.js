@@ -18,18 +18,23 @@ const load = ({ spread, double = spread, cost }) => cost.frame.sent - double.fra
  * Plots the informed nodes of fanout 3 and of the other fanout, on a log axis.
  * @param {Takes} takes
  * @param {(name: string) => string} label
- * @param {{ cast: string, now: number }} shown
+ * @param {{ step: string, cast: string, now: number }} shown
  * @returns {import('../../views/types.js').Plot}
  */
-const fanoutPlot = (takes, label, shown) => ({
-  title: '',
-  x: { label: label('round'), max: 12 },
-  y: { label: label('informed'), log: true, min: 1, max: 3000 },
-  ...plotCurves(curvesSoFar(takes, shown, ['main', 'double']), ({ cast, isComplete }, round) => {
+function fanoutPlot(takes, label, shown) {
+  const curves = curvesSoFar(takes, shown, ['main', 'double']);
+  const { lines, marks = [] } = plotCurves(curves, ({ cast, isComplete }, round) => {
     const name = `${label('fanout')} ${takes[cast].cost.knobs.fanout ?? 1}`;
     return isComplete ? `${name}: ${words.rounds(round)}` : name;
-  }),
-});
+  });
+  // This step's caption compares one round of the higher fanout with two of the lower.
+  for (const { cast, counts } of shown.step === 'double' ? curves.toReversed() : []) {
+    const x = cast === 'main' ? 2 : 1;
+    if (x < counts.length - 1) marks.push({ x, y: counts[x], label: count(counts[x]), shape: 'ring' });
+  }
+  const y = { label: label('informed'), log: true, min: 1, max: 3000 };
+  return { title: '', x: { label: label('round'), max: 12 }, y, lines, marks };
+}
 
 /** @type {import('../types.js').Lesson} */
 export default {

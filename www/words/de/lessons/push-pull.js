@@ -46,7 +46,7 @@ export default {
   why:
     'Am Ende trifft Push selten Uninformierte, Pull aber fast immer Informierte. So ist Pull früher fertig, mit ' +
     'weniger Kopien des Updates. Doch seine Anfragen hören nie auf.',
-  takeaway: 'Pull kostet mehr, wenn Updates selten sind, und weniger, wenn sie groß sind.',
+  takeaway: 'Pull erreicht die letzten Knoten früher, fragt aber unaufhörlich nach.',
   labels: {
     push: 'Push',
     pull: 'Pull',

@@ -46,7 +46,7 @@ export default {
   why:
     'Al final, un push rara vez da con un nodo sin informar, pero un pull casi siempre da con uno informado. Así, ' +
     'pull acaba antes y con menos copias. Pero nunca deja de preguntar.',
-  takeaway: 'Pull cuesta más si las actualizaciones son raras, y menos si son grandes.',
+  takeaway: 'Pull llega antes a los últimos nodos, pero nunca deja de preguntar.',
   labels: {
     push: 'Push',
     pull: 'Pull',
