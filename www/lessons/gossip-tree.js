@@ -1,12 +1,13 @@
-/** Who sent the update to whom, one row per round or hop, with the running total of informed nodes beside each row. */
+/** Who sent the update to whom, one row per round, with the running total of informed nodes beside each row. */
 import { hierarchy, tree as treeLayout } from '../vendor/d3-hierarchy-3.1.3.js';
-import { nothing } from '../vendor/lit-html-3.3.3.js';
+import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { arrowColor } from '../views/marks.js';
-import { arrow, COLOR, circle, disc, label, NARROW, toward } from '../views/shapes.js';
+import { arrow, COLOR, circle, disc, label, NARROW, path, STATUS_STYLE, toward } from '../views/shapes.js';
 import { words } from '../words/words.js';
 import { knows } from './reading.js';
 
 /** @typedef {{ node: number, at: number, round: number, duplicate: boolean, children: Branch[] }} Branch */
+/** @typedef {Branch & { isStem?: boolean }} Place A stem continues a node that sends again in a later round. */
 /**
  * `missed` lines up the nodes that the update never reached, once it has stopped.
  * @typedef {import('../views/types.js').BaseSpec & { data: ReturnType<typeof treeOf>, missed?: boolean }} TreeSpec
@@ -19,7 +20,11 @@ const LINE = 32;
 const SIDE = 76;
 /** The height of a row that has room for its name below its total. */
 const MIN_STACKED_PITCH = 58;
-const DUPLICATE = { fill: COLOR.paper, stroke: COLOR.edge, width: 2 };
+/**
+ * A duplicate is a faded informed node, since its receiver has the update.
+ * @type {(center: import('../views/shapes.js').Point, radius: number) => unknown}
+ */
+const faded = (center, radius) => svg`<g fill-opacity="0.35">${circle(center, radius, STATUS_STYLE.current)}</g>`;
 
 /**
  * Returns the tree of a run that has one update. A duplicate message is a leaf.
@@ -44,12 +49,17 @@ export function treeOf(moment) {
 }
 
 /**
- * Moves each node's duplicates to the middle of its children, so that their arrows pass no informed node.
- * @param {Branch} branch
+ * Returns the next round's messages, and between them a stem that leads to those of later rounds.
+ * @param {Place} place
+ * @returns {Place[]}
  */
-function centerDuplicates({ children }) {
-  const informed = children.filter(({ duplicate }) => !duplicate);
-  return informed.toSpliced(Math.ceil(informed.length / 2), 0, ...children.filter(({ duplicate }) => duplicate));
+function nextRow({ node, round, children }) {
+  const next = children.filter((child) => child.round <= round + 1);
+  const later = children.slice(next.length);
+  if (later.length === 0) return next;
+  const duplicate = later.every((child) => child.duplicate);
+  const stem = { node, at: later[0].at, round: round + 1, duplicate, children: later, isStem: true };
+  return next.toSpliced(Math.ceil(next.length / 2), 0, stem);
 }
 
 /**
@@ -60,13 +70,12 @@ function centerDuplicates({ children }) {
  */
 function layOut(data, width, isNarrow) {
   const isDense = hierarchy(data).leaves().length > MAX_FULL_SIZE_LEAVES;
-  const unplaced = isDense ? hierarchy(data, centerDuplicates) : hierarchy(data);
-  const sizeOf = (/** @type {Branch} */ { duplicate }) => (duplicate && isDense ? SHRUNK : 1);
+  const sizeOf = (/** @type {Place} */ { duplicate, isStem }) => (isStem || (duplicate && isDense) ? SHRUNK : 1);
   /** @type {(a: { data: Branch }, b: { data: Branch }) => number} */
   const separation = (a, b) => (sizeOf(a.data) + sizeOf(b.data)) / 2;
-  /** @type {import('../vendor/d3-hierarchy-3.1.3.js').TreeLayout<Branch>} */
+  /** @type {import('../vendor/d3-hierarchy-3.1.3.js').TreeLayout<Place>} */
   const layout = treeLayout();
-  const root = layout.size([width, 1]).separation(separation)(unplaced);
+  const root = layout.size([width, 1]).separation(separation)(hierarchy(data, nextRow));
   // A tidy tree leaves gaps. Without them, a phone has room for the nodes' numbers.
   for (let depth = 0; isDense && isNarrow && depth <= root.height; depth += 1) {
     const row = root.descendants().filter((vertex) => vertex.depth === depth);
@@ -108,33 +117,34 @@ export const treeView = {
     const radius = Math.min(0.32 * pitch, 0.45 * spacing, 44);
     const rowY = (/** @type {number} */ depth) => LINE + (depth + 0.5) * pitch;
     for (const vertex of root) Object.assign(vertex, { x: left + vertex.x, y: rowY(vertex.depth) });
-    const isByRound = root.descendants().every(({ data, depth }) => data.round - tree.root.round === depth);
-    const rowName = isByRound ? words.stage.round : words.stage.hop;
     const shown = root.descendants().filter(({ data, depth }) => depth === 0 || data.at <= now);
-    const informed = updates > 0 ? shown.filter(({ data }) => !data.duplicate) : [];
+    const copies = shown.filter(({ data }) => !data.isStem);
+    const informed = updates > 0 ? copies.filter(({ data }) => !data.duplicate) : [];
     const rows = [...new Set(shown.map(({ depth }) => depth))];
     const totals = rows.map((row) => informed.filter(({ depth }) => depth <= row).length);
-    const duplicates = shown.filter(({ data }) => data.duplicate).length;
+    const duplicates = copies.filter(({ data }) => data.duplicate).length;
     const vertices = shown.map((vertex) => {
       const { parent, data } = vertex;
       const own = radius * sizeOf(data);
       const style = { color: arrowColor(data.duplicate ? 'routine' : 'news'), width: data.duplicate ? 2 : 4 };
-      const number = label(vertex.x, vertex.y, own > 14 ? data.node : '', { color: COLOR.soft, anchor: 'middle' });
+      const from = parent && toward(parent, vertex, parent.data.isStem ? 0 : radius);
+      if (from && data.isStem) return path(`M${from.x} ${from.y}L${vertex.x} ${vertex.y}`, style);
+      const number = label(vertex.x, vertex.y, own > 14 ? data.node : '', { anchor: 'middle' });
       return [
-        parent ? arrow(toward(parent, vertex, radius), toward(vertex, parent, own + 2), style) : nothing,
+        from ? arrow(from, toward(vertex, from, own + 2), style) : nothing,
         data.duplicate
-          ? [circle(vertex, own, DUPLICATE), number]
+          ? [faded(vertex, own), number]
           : disc(vertex, own, { node: data.node, status: updates > 0 ? 'current' : 'neutral' }),
       ];
     });
     // A phone has no room for a column of row labels, so they go below the totals.
     const drawRowName = (/** @type {number} */ row) =>
-      label(left ? 0 : width, rowY(row) + (left ? 0 : LINE - 2), rowName(row), {
+      label(left ? 0 : width, rowY(row) + (left ? 0 : LINE - 2), words.stage.round(row), {
         color: COLOR.soft,
         anchor: left ? 'start' : 'end',
       });
     const key = [
-      circle({ x: 12, y: height - 14 }, 9, DUPLICATE),
+      faded({ x: 12, y: height - 14 }, 9),
       label(30, height - 14, text.duplicates(duplicates), { weight: 700 }),
     ];
     return {
