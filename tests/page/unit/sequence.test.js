@@ -1,6 +1,8 @@
 // The Sequence view, held to the trace under every protocol.
+import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { shiftedChart } from '../../../www/overlays/why/inquiry.js';
 import { layOut } from '../../../www/views/sequence/layout.js';
 import { everyNth } from '../sampling.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
@@ -179,3 +181,21 @@ for (const protocol of PROTOCOLS) {
     }
   });
 }
+
+test('Why? counts from the crash that a verdict detected, and otherwise says that it counts from the start', async () => {
+  for (const protocol of ['swim', 'heartbeat', 'cassandra', 'redis']) {
+    const source = traced(`protocol ${protocol}; nodes 6; seed 1; at 20s kill 3`, 60);
+    const { description } = await view(source, { kind, explanation: source.why(1, { node: 3 }) });
+    assert.match(description, /(^| )0\.0+\ss: (node )?3 crashes.*Times count from the crash of node 3\.$/, protocol);
+  }
+  const source = traced('protocol swim; nodes 6; seed 1; at 20s isolate 3', 35);
+  const { description } = await view(source, { kind, explanation: source.why(1, { node: 3 }) });
+  assert.match(description, /^2\d\.\d\ss.*Times count from the start of the run\.$/);
+});
+
+test('the chart beside a chain counts from the same crash', async () => {
+  const source = traced('protocol cassandra; nodes 6; seed 1; at 20s kill 3', 60);
+  const gauge = await shiftedChart.load(source, { gauge: 'detector', observer: 1, subject: 3, origin: 20e6 });
+  assert.deepEqual(gauge.truth.at(-1), { state: 'crashed', since: 0, until: 40e6 });
+  assert.equal(gauge.marks.at(-1).at, source.why(1, { node: 3 }).events.at(-1).at - 20e6);
+});

@@ -1,11 +1,13 @@
 /** The open question: its progress, its answer, and the bar from which to choose another belief. */
 import { byId, el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
-import { updateText } from '../../views/sequence/text.js';
+import { chartView } from '../../views/chart.js';
+import { detectedCrash, updateText } from '../../views/sequence/text.js';
 import { showViews } from '../../views/stage-views.js';
 import { translated, words } from '../../words/words.js';
 
 /** @import { About, Claim, WhyQuery } from '../../views/trace.js' */
+/** @import { ChartSpec, ViewKind } from '../../views/types.js' */
 /**
  * @typedef {object} Open
  * @property {WhyQuery} query
@@ -17,6 +19,21 @@ import { translated, words } from '../../words/words.js';
 
 /** From this width on, a chart has room beside the chain. */
 const WIDE_PX = 1100;
+
+/**
+ * A chart that counts time from `origin`, as the chain beside it does.
+ * @type {ViewKind<ChartSpec & { origin: number }, import('../../views/reports.js').Gauge>}
+ */
+export const shiftedChart = {
+  draw: chartView.draw,
+  async load(source, spec) {
+    const gauge = await chartView.load(source, spec);
+    const shift = (/** @type {number} */ us) => us - spec.origin;
+    for (const span of [gauge, ...gauge.truth]) [span.since, span.until] = [span.since, span.until].map(shift);
+    for (const mark of gauge.marks) mark.at = shift(mark.at);
+    return { ...gauge, at: gauge.at.map(shift), ticks: gauge.ticks.map(shift) };
+  },
+};
 
 export class Inquiry {
   #app;
@@ -84,7 +101,8 @@ export class Inquiry {
       if (!open.claim) open.claims.unshift(result.claim);
       open.claim ??= result.claim;
       const charts = this.#bar.clientWidth >= WIDE_PX ? detectorCharts(result) : [];
-      showViews(this.#app, 'why', { views: [{ kind: 'sequence', explanation: result, weight: 1.8 }, ...charts] });
+      const views = [{ kind: 'sequence', explanation: result, weight: 1.8 }, ...charts];
+      showViews(this.#app, 'why', { views, kinds: { chart: shiftedChart } });
     }
   }
 
@@ -143,13 +161,15 @@ export class Inquiry {
  * The failure detector's curve, if the chain ends in a verdict on overdue heartbeats.
  * @param {import('../../views/trace.js').Explanation} explanation
  */
-function detectorCharts({ events }) {
+function detectorCharts(explanation) {
+  const { events } = explanation;
   const verdict = events.findLast(({ kind }) => kind === 'verdict');
   const heartbeat = events[verdict?.basis ?? -1];
   if (!verdict || (heartbeat?.kind !== 'counter' && !verdict.phi)) return [];
   const heardAt = heartbeat?.at ?? 0;
   const since = Math.max(0, Math.round(heardAt - (verdict.at - heardAt) / 2));
-  return [{ kind: 'chart', gauge: 'detector', observer: verdict.node, subject: verdict.peer, since }];
+  const origin = detectedCrash(explanation)?.at ?? 0;
+  return [{ kind: 'chart', gauge: 'detector', observer: verdict.node, subject: verdict.peer, since, origin }];
 }
 
 /** @param {Claim} claim */

@@ -7,7 +7,17 @@ import { loadSequence } from './data.js';
 import { layOut } from './layout.js';
 import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './marks.js';
 import { deliveryAt, messageArrow, placeLabels } from './messages.js';
-import { detailText, footnote, isRefutation, messageText, resendText, rowText, timeText, withNoun } from './text.js';
+import {
+  detailText,
+  detectedCrash,
+  footnote,
+  isRefutation,
+  messageText,
+  resendText,
+  rowText,
+  timeText,
+  withNoun,
+} from './text.js';
 
 /** @import { LinkedEvent, SequenceData, SequenceSpec } from '../trace.js' */
 /** @import { Canvas } from '../types.js' */
@@ -33,7 +43,11 @@ export const sequenceView = {
     const title = heading(spec.title ?? '', canvas.width);
     const isOver = spec.until === undefined || canvas.clock >= spec.until;
     const resends = data.explanation ? resendText(data.events) : '';
-    const text = spec.why ? '' : `${footnote(data.explanation, data.events.length === 0 && isOver)} ${resends}`.trim();
+    const crash = spec.explanation && detectedCrash(spec.explanation);
+    const origin = crash ? words.sequence.sinceCrash(crash.node) : words.sequence.sinceStart;
+    const notes = [footnote(data.explanation, data.events.length === 0 && isOver), resends];
+    if (spec.explanation && data.events.length > 0) notes.push(origin);
+    const text = spec.why ? '' : notes.filter(Boolean).join(' ');
     const note = (/** @type {number} */ top) =>
       paragraph(canvas.width / 2, top, text, canvas.width, { color: COLOR.soft, anchor: 'middle' });
     const noteHeight = note(0).height;
@@ -149,7 +163,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   };
   const stretch = isWhole ? Math.max(1, Math.min(MAX_STRETCH, room / layout.height)) : 1;
   const span = (layout.rows.at(-1)?.at ?? 0) - (layout.rows[0]?.at ?? 0);
-  const origin = spec.relative ? (spec.since ?? 0) : 0;
+  const origin = (spec.relative ? spec.since : spec.explanation && detectedCrash(spec.explanation)?.at) ?? 0;
   const time = (/** @type {LinkedEvent} */ { at }) => timeText(at - origin, isWhole && span > 1_500_000 ? 1 : 2);
   const timeWidth = Math.max(
     14,

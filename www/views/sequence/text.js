@@ -195,6 +195,16 @@ export function resendText(events) {
 }
 
 /**
+ * Returns the crash that a chain's verdict detected, if any.
+ * @param {Explanation} explanation
+ */
+export function detectedCrash({ claim, events }) {
+  if (claim.belief === 'alive') return undefined;
+  const accusedAt = events.findLast(({ kind }) => kind === 'verdict')?.at ?? 0;
+  return events.findLast(({ kind, node, at }) => kind === 'crash' && node === claim.about.node && at <= accusedAt);
+}
+
+/**
  * What the diagram cannot show: that nothing happened, that more did, or the reason in a sentence.
  * @param {Explanation | null} explanation
  * @param {boolean} isEmpty

@@ -110,6 +110,8 @@ export const sequence = {
   unnoticed: (node) => `Knoten ${node} hat den Ausfall noch nicht erkannt.`,
   /** @type {Phrase} */
   initial: (node) => `Knoten ${node} ist mit dieser Annahme gestartet, und nichts hat sie geändert.`,
+  sinceCrash: (/** @type {number} */ node) => `Die Zeit zählt ab dem Absturz von Knoten ${node}.`,
+  sinceStart: 'Die Zeit zählt ab Beginn des Laufs.',
   truncated: 'Die Kette ist zu lang, um sie bis zum Anfang zu verfolgen.',
 };
 

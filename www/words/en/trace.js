@@ -108,6 +108,8 @@ export const sequence = {
   unnoticed: (node) => `Node ${node} has not detected the failure yet.`,
   /** @type {Phrase} */
   initial: (node) => `Node ${node} started with this belief, and nothing has changed it.`,
+  sinceCrash: (/** @type {number} */ node) => `Times count from the crash of node ${node}.`,
+  sinceStart: 'Times count from the start of the run.',
   truncated: 'The chain is too long to trace back to its start.',
 };
 

@@ -110,6 +110,8 @@ export const sequence = {
   unnoticed: (node) => `El nodo ${node} aún no ha detectado el fallo.`,
   /** @type {Phrase} */
   initial: (node) => `El nodo ${node} arrancó con esta creencia y nada la ha cambiado.`,
+  sinceCrash: (/** @type {number} */ node) => `El tiempo cuenta desde la caída del nodo ${node}.`,
+  sinceStart: 'El tiempo cuenta desde el inicio de la ejecución.',
   truncated: 'La cadena es demasiado larga para seguirla hasta su inicio.',
 };
 
