@@ -1,7 +1,7 @@
 /** Messages and beliefs, as `stage/visual-language.js` defines them. */
 import { ARROWS, BADGE, LOST_BAR } from '../stage/visual-language.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { arrow, label, path, rectangle, toward } from './shapes.js';
+import { arrow, label, path, rectangle, toward, VERDICT_STYLE } from './shapes.js';
 
 /** @import { ArrowVariant } from '../stage/visual-language.js' */
 /** @import { Point } from './shapes.js' */
@@ -49,6 +49,9 @@ export function message(from, to, variant, via = from) {
     ${isLost ? path(bar, { color: `var(--${LOST_BAR.color})`, width: LOST_BAR.width * ARROW_SCALE }) : nothing}</g>`;
 }
 
+/** @param {keyof typeof BADGE.symbols} belief */
+export const badgeStyle = (belief) => ({ ...BADGE_STYLE, ...(belief === 'dead' && VERDICT_STYLE) });
+
 /**
  * What a node believes about another.
  * @param {Point} center
@@ -56,7 +59,8 @@ export function message(from, to, variant, via = from) {
  */
 export function badge({ x, y }, belief) {
   const { size, corner, symbols } = BADGE;
+  const style = badgeStyle(belief);
   return svg`<g data-badge=${belief}>
-    ${rectangle({ x: x - size / 2, y: y - size / 2, width: size, height: size }, { ...BADGE_STYLE, radius: corner })}
-    ${label(x, y, symbols[belief], { weight: 700, color: BADGE_STYLE.text, anchor: 'middle' })}</g>`;
+    ${rectangle({ x: x - size / 2, y: y - size / 2, width: size, height: size }, { ...style, radius: corner })}
+    ${label(x, y, symbols[belief], { weight: 700, color: style.text, anchor: 'middle' })}</g>`;
 }

@@ -4,7 +4,7 @@ import { translated, words } from '../words/words.js';
 
 /** @import { Act } from '../engine/acts.js' */
 /** @import { Detection, Frame, LogLine } from '../engine/types.js' */
-/** @typedef {'crash' | 'doubt' | 'suspicion' | 'change' | 'action' | 'violation'} Mark */
+/** @typedef {'crash' | 'doubt' | 'suspicion' | 'verdict' | 'change' | 'action' | 'violation'} Mark */
 /**
  * @typedef {{ at: number, since?: number, mark: Mark, text: string }} Milestone Times are in microseconds. `since` is
  * shown in place of `at` if the text tells how the step began.

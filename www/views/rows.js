@@ -1,7 +1,7 @@
 /** One row of a state card: its version, label, chips and vector clock, wrapped to a width. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { count, translated, words } from '../words/words.js';
-import { BADGE_STYLE } from './marks.js';
+import { badgeStyle } from './marks.js';
 import { COLOR, GLOW_STYLE, glow, label, rectangle, STATUS_STYLE, translate } from './shapes.js';
 import { FONT, textWidth, truncate, wrap } from './text.js';
 
@@ -101,7 +101,7 @@ export function chip(text, status, size, maxWidth, style = STATUS_STYLE[status])
 function itemChip({ section, local, belief }, item, size, maxWidth) {
   const { status } = item;
   if (belief === 'suspect' || belief === 'dead') {
-    const style = { ...BADGE_STYLE, struck: status === 'stale' };
+    const style = { ...badgeStyle(belief), struck: status === 'stale' };
     return chip(itemText(item), status, size, maxWidth, style);
   }
   return chip(

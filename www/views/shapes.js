@@ -42,6 +42,13 @@ export const STATUS_STYLE = {
   neutral: { fill: COLOR.paper, stroke: COLOR.edge, text: COLOR.ink },
 };
 
+/** Declared dead. */
+export const VERDICT_STYLE = Object.freeze({
+  fill: `var(--${FILLS.verdict.fill})`,
+  stroke: `var(--${FILLS.verdict.edge})`,
+  text: `var(--${FILLS.verdict.ink})`,
+});
+
 export const GLOW_STYLE = Object.freeze({ fill: `var(--${GLOW.color})`, stroke: `var(--${GLOW.color})`, width: 8 });
 
 /**

@@ -50,6 +50,15 @@ for (const protocol of everyNth(3, PROTOCOLS, 1)) {
   });
 }
 
+test('only a suspicion is amber, and a verdict is purple', async () => {
+  const source = play('protocol heartbeat; nodes 4; seed 1; at 5s kill 3', 17);
+  for (const spec of [{ kind: 'state' }, { kind: 'chart', gauge: 'detector', observer: 1, subject: 3 }]) {
+    const { markup } = await view(source, spec);
+    assert.match(markup, /var\(--verdict\)/);
+    assert.doesNotMatch(markup, /var\(--suspect\)/);
+  }
+});
+
 test('the lessons’ kinds of picture keep to it too', async () => {
   for (const [name, [scenario, seconds, spec]] of Object.entries(EXAMPLES)) {
     assertLanguage(await view(play(scenario, seconds), spec), name);

@@ -1,7 +1,6 @@
 /** How each system handled one failure: a row for each, with a bar for each measurement. */
 import { nothing } from '../../../vendor/lit-html-3.3.3.js';
-import { BADGE_STYLE } from '../../../views/marks.js';
-import { COLOR, label, NARROW, paragraph, path, rectangle } from '../../../views/shapes.js';
+import { COLOR, label, NARROW, paragraph, path, rectangle, VERDICT_STYLE } from '../../../views/shapes.js';
 import { textWidth } from '../../../views/text.js';
 
 /** @import { BaseSpec, ViewKind } from '../../../views/types.js' */
@@ -34,7 +33,7 @@ export const comparisonView = {
       const y = top + (row + 0.5) * pitch;
       const drawn = bars.map(({ share, text }, column) => {
         const box = { x: xOf(column), y: y - 0.28 * pitch, width: Math.max(3, share * room), height: 0.56 * pitch };
-        const fill = columns[column].isAlert ? BADGE_STYLE.fill : COLOR.soft;
+        const fill = columns[column].isAlert ? VERDICT_STYLE.fill : COLOR.soft;
         return [
           share > 0 ? rectangle(box, { fill, stroke: COLOR.ink, width: 1, radius: 4 }) : nothing,
           label(box.x + (share > 0 ? box.width + 8 : 0), y, text, { size, weight: 700 }),

@@ -68,7 +68,7 @@ function suspicionsOf({ verdict, violation }) {
   if (!verdict) return [];
   return verdict.narrative.steps.flatMap((step) => {
     const text = step.at < violation.at && stepWords(step, verdict.question)?.entry;
-    return text ? { at: step.at, mark: 'suspicion', text } : [];
+    return text ? { at: step.at, mark: step.belief === 'dead' ? 'verdict' : 'suspicion', text } : [];
   });
 }
 
