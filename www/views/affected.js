@@ -21,6 +21,16 @@ export function lastAction({ acts, shown }) {
 }
 
 /**
+ * Returns the start of a view's time window: `since`, or the latest action that `sinceLast` names if that is later.
+ * @param {Source['run']} run
+ * @param {import('./types.js').BaseSpec} spec
+ */
+export function windowStart({ acts, shown }, { since, sinceLast }) {
+  const act = acts.findLast(({ at, verb }) => at <= shown.now && (sinceLast === 'action' || sinceLast === verb));
+  return act ? Math.max(act.at, since ?? 0) : since;
+}
+
+/**
  * A member's version is a counter that rises all the time, so only its status counts.
  * @param {Row} row
  */

@@ -219,6 +219,12 @@ export function pill({ x, y }, text, stroke = COLOR.ink) {
 }
 
 /**
+ * A partition's wall.
+ * @param {string} outline An SVG path.
+ */
+export const wall = (outline) => svg`<g data-wall>${path(outline, { color: COLOR.ink, width: 8 })}</g>`;
+
+/**
  * @param {number} x
  * @param {number} y
  * @param {unknown} body

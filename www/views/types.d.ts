@@ -27,6 +27,8 @@ export interface BaseSpec {
   nodes?: number[];
   /** Start of the time window. What changed since then is marked. */
   since?: number;
+  /** In State and Topology: moves `since` up to the latest such command, so that a task follows the user. */
+  sinceLast?: 'action' | 'partition';
   /** End of the time axis, so that it holds still while the run plays. */
   until?: number;
   /** Width relative to the other views of a host. Default: 1. */

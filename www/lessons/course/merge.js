@@ -15,7 +15,8 @@ export default {
   id: 'merge',
   minutes: 4,
   terms: ['crdt'],
-  nextShow: [{ ...PAIR, messages: 0 }],
+  nextFrom: 'guess',
+  nextShow: [{ ...counts('guess', 'counts')[0], sinceLast: 'action' }],
   words: {
     name: 'Merging state: CRDTs',
     goal: 'Merge two replicas of a set or a counter so that no write is lost or counted twice.',
@@ -56,7 +57,7 @@ export default {
       'set; removing items requires tombstones. The counter keeps the highest count from each node, so the same ' +
       'writes add up to {total}. Unlike the game of Telephone, gossip copies values exactly. Dynamo takes ' +
       'another approach: it keeps conflicting versions for the client to merge.',
-    next: 'Press Partition, Inject twice, then Heal. What do the two counters read now?',
+    next: 'Node 2 has incremented. Press Inject twice for node 1, then Heal. What is the total?',
   },
   scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
   steps: [

@@ -28,7 +28,7 @@ export default {
   id: 'merkle',
   minutes: 4,
   terms: ['merkleTree'],
-  nextShow: [{ ...TREES, since: undefined }],
+  nextShow: [{ ...TREES, sinceLast: 'partition' }],
   words: {
     name: 'Merkle trees',
     goal: 'Use a Merkle tree to locate a differing entry, and count the comparisons that it takes.',

@@ -21,7 +21,7 @@ export default {
   id: 'repair',
   minutes: 3,
   terms: ['digest', 'antiEntropy'],
-  nextShow: [{ ...CARDS, since: undefined, messages: 0 }],
+  nextShow: [{ ...CARDS, sinceLast: 'action' }],
   words: {
     name: 'Anti-entropy with digests',
     goal: 'Work out what two replicas must tell each other to find the entries that one of them lacks.',
@@ -57,7 +57,7 @@ export default {
       'Cassandra calls these three messages SYN, ACK and ACK2. A real digest lists one version per node, and the ' +
       'second message can carry data too (Scuttlebutt: van Renesse et al. 2008). This works because each entry ' +
       'has a single writer. Here an entry is 1 kB, and only node 1 starts exchanges.',
-    next: 'Press Partition, then Inject twice. Which version would each node’s digest name now?',
+    next: 'Press Partition, Inject twice, then Heal. Which version does each digest name?',
   },
   scenario:
     'gossip 6; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare versions; set keys 16; ' +

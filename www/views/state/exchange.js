@@ -3,7 +3,7 @@ import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { drawCard, drawMatchingCards, fittingSize, holderStatus } from '../card.js';
 import { arrowColor, message as drawMessage } from '../marks.js';
-import { COLOR, disc, label, NARROW, path, translate } from '../shapes.js';
+import { COLOR, disc, label, NARROW, path, translate, wall } from '../shapes.js';
 import { truncate } from '../text.js';
 
 /** @import { NamedMessage, StateData } from './index.js' */
@@ -13,8 +13,8 @@ import { truncate } from '../text.js';
 const WIDE = 1050;
 const NAME_HEIGHT = 34;
 
-/** @param {NamedMessage} message */
-function variantOf({ rows, outcome }) {
+/** @param {import('../reports.js').MessageCard} message */
+export function variantOf({ rows, outcome }) {
   if (outcome === 'lost') return 'lost';
   return rows.some(({ section, status }) => section === 'data' && status === 'new') ? 'news' : 'routine';
 }
@@ -55,7 +55,7 @@ export function messageCards(messages, { width, height, size }) {
  * @param {number} width
  * @param {number} height
  */
-function drawStacked({ cards, messages }, width, height) {
+function drawStacked({ cards, messages, isSplit }, width, height) {
   const indent = 72;
   const ends = cards.map((card) => drawCard(card, { width: width - indent - 2, maxHeight: Math.max(190, height / 3) }));
   const holder = (/** @type {number} */ side, /** @type {number} */ top) => [
@@ -74,7 +74,8 @@ function drawStacked({ cards, messages }, width, height) {
       translate(indent, top + NAME_HEIGHT, card.body),
     ];
   });
-  return { body: [holder(0, 2), between, holder(1, y + 12)], height: y + 16 + Math.max(60, ends[1].height) };
+  const divider = isSplit ? wall(`M4 ${y + 3}H${width - 4}`) : nothing;
+  return { body: [holder(0, 2), between, divider, holder(1, y + 12)], height: y + 16 + Math.max(60, ends[1].height) };
 }
 
 /**
@@ -85,7 +86,7 @@ function drawStacked({ cards, messages }, width, height) {
  */
 export function drawExchange(data, width, height) {
   if (width < NARROW) return drawStacked(data, width, height);
-  const { cards, messages } = data;
+  const { cards, messages, isSplit } = data;
   const wide = width >= WIDE;
   const cardWidth = width * (wide ? 0.25 : 0.3);
   const top = wide ? 4 : 74;
@@ -103,6 +104,7 @@ export function drawExchange(data, width, height) {
     ];
   });
   const span = width - 2 * lifeline;
+  const wallX = width - lifeline - (wide ? 50 : 10);
   let y = 40;
   const room = height - y - messages.length * (NAME_HEIGHT + 12);
   const between = messageCards(messages, { width: span - (wide ? 130 : 64), height: room, size }).map((card, i) => {
@@ -112,7 +114,7 @@ export function drawExchange(data, width, height) {
     const from = { x: mirrored(side, lifeline + 4), y: middle - 12 };
     y = cardTop + card.height + 12;
     return [
-      messageArrow(messages[i], from, { x: width - from.x, y: middle + 12 }),
+      messageArrow(messages[i], from, { x: isSplit ? wallX - 6 : width - from.x, y: middle + 12 }),
       label(width / 2, cardTop - 18, truncate(nameOf(messages[i]), span, 22), {
         size: 22,
         weight: 650,
@@ -123,7 +125,7 @@ export function drawExchange(data, width, height) {
   });
   // A presenter cannot scroll, so the oldest message makes room.
   if (y - 8 > height && messages.length > 1) {
-    return drawExchange({ cards, messages: messages.slice(1) }, width, height);
+    return drawExchange({ ...data, messages: messages.slice(1) }, width, height);
   }
-  return { body: [holders, between], height: y - 8 };
+  return { body: [holders, between, isSplit ? wall(`M${wallX} 4V${height - 4}`) : nothing], height: y - 8 };
 }

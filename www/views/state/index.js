@@ -1,22 +1,24 @@
 /** The State view: what nodes hold and what their messages carry, with changes marked. */
 import { NODE } from '../../engine/frame.js';
 import { list, words } from '../../words/words.js';
-import { affectedByLastAction } from '../affected.js';
+import { affectedByLastAction, windowStart } from '../affected.js';
 import { describeCard, drawMatchingCards, holderStatus } from '../card.js';
 import { focusNodes } from '../focus.js';
 import { LOCAL_STYLE, neutralRow } from '../rows.js';
 import { circle, disc, heading, legend, path, STATUS_STYLE, translate } from '../shapes.js';
-import { drawExchange } from './exchange.js';
+import { drawExchange, variantOf } from './exchange.js';
 import { countRows, drawMerge } from './merge.js';
 
 /** @import { Card, MessageCard, NodeCard } from '../reports.js' */
 /** @import { Source, StateSpec, ViewKind } from '../types.js' */
 /** @typedef {MessageCard & { name: string }} NamedMessage */
-/** @typedef {{ cards: NodeCard[], messages: NamedMessage[] }} StateData */
+/** @typedef {{ cards: NodeCard[], messages: NamedMessage[], isSplit?: boolean }} StateData */
 
 const DEFAULT_NODES = 4;
 const MAX_NODES = 12;
 const DEFAULT_MESSAGES = 3;
+/** A task plays on, so the exchange that it asks about may lie this many messages back. */
+const TASK_MESSAGES = 1000;
 /** Without `since`, a conversation reaches back this many rounds. */
 const CONVERSATION_ROUNDS = 5;
 const MIN_CARD_WIDTH = 230;
@@ -74,9 +76,12 @@ async function loadMessages({ client, run }, spec, nodes) {
   if (nodes.length !== 2 || spec.messages === 0) return [];
   const since = spec.since ?? Math.max(0, run.shown.now - CONVERSATION_ROUNDS * run.shown.interval);
   const kinds = run.protocol?.messages ?? [];
-  const messages = await client.ask('contents', spec.message ?? { nodes, since });
+  const limit = spec.sinceLast && TASK_MESSAGES;
+  const all = await client.ask('contents', spec.message ?? { nodes, since, limit });
+  const messages = all.filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight');
+  const lastNews = spec.sinceLast && !spec.merge ? messages.findLastIndex((one) => variantOf(one) === 'news') : -1;
   return messages
-    .filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight')
+    .slice(0, lastNews < 0 ? undefined : lastNews + 1)
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
     .map((message) => {
       const kind = kinds[message.kind];
@@ -206,8 +211,9 @@ export const stateView = {
   },
   markdown: {},
 
-  async load(source, spec) {
+  async load(source, given) {
     const { shown } = source.run;
+    const spec = { ...given, since: windowStart(source.run, given) };
     const wanted = spec.message ? [spec.message.from, spec.message.to] : spec.nodes;
     const chosen = wanted?.length ? wanted.slice(0, MAX_NODES) : undefined;
     const { nodes, keys } =
@@ -215,9 +221,12 @@ export const stateView = {
         ? await affectedByLastAction(source, DEFAULT_NODES, chosen)
         : { nodes: chosen ?? focusNodes(shown, DEFAULT_NODES), keys: undefined };
     const since = spec.since ?? Math.max(0, shown.now - shown.interval);
-    const [cards, messages] = await Promise.all([
+    // Other windows may hold messages from before the partition, which would cross its wall.
+    const showsWall = shown.cut && (spec.merge || spec.sinceLast);
+    const [cards, messages, cuts] = await Promise.all([
       source.client.ask('cards', { nodes, since }),
       loadMessages(source, spec, nodes),
+      showsWall ? source.client.ask('cuts') : undefined,
     ]);
     const before = (/** @type {NodeCard} */ card) => filterRows({ ...card, rows: card.before }, spec).rows;
     const prepare = (/** @type {NodeCard} */ card) => ({
@@ -226,7 +235,8 @@ export const stateView = {
       behind: !spec.neutral && spec.keys?.includes('value') && card.rows.some(lacksWrite),
       informed: !spec.neutral && shown.updates > 0 && (shown.state[card.node - 1] & NODE.KNOWS) !== 0,
     });
-    return { cards: cards.map(prepare), messages };
+    const isSplit = cuts?.sides[nodes[0] - 1] !== cuts?.sides[nodes[1] - 1];
+    return { cards: cards.map(prepare), messages, isSplit };
   },
 
   draw(data, spec, { width, height }) {

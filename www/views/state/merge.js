@@ -3,7 +3,7 @@ import { nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { holderStatus } from '../card.js';
 import { chip, counterText, itemText } from '../rows.js';
-import { COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from '../shapes.js';
+import { COLOR, disc, label, NARROW, paragraph, path, rectangle, translate, wall } from '../shapes.js';
 import { FONT, textWidth } from '../text.js';
 import { messageArrow, messageCards } from './exchange.js';
 
@@ -75,7 +75,7 @@ function valueRows(rows) {
 const valueItems = (rows) => valueRows(rows).flatMap(({ items }) => items.filter(({ status }) => status !== 'missing'));
 
 /**
- * Returns the three lines of a node's sum. Items that it discarded are stale, and those that it gained are new.
+ * Returns the three lines of a node's sum. Discarded items and outdated counts are stale, and gained ones are new.
  * @param {NodeCard} card
  * @param {NamedMessage[]} messages
  * @returns {Item[][]}
@@ -86,7 +86,8 @@ function sumOf(card, messages) {
   const result = valueItems(withZeros(card.rows, card.rows));
   const statusOf = (/** @type {Item} */ item) => {
     if (item.status === 'neutral') return 'neutral';
-    if (readItem(item).count === 0 || !result.some(({ text }) => text === item.text)) return 'stale';
+    const kept = result.find(({ text }) => text === item.text);
+    if (!kept || (kept.writer && kept.status === 'stale')) return 'stale';
     return had.some(({ text }) => text === item.text) ? 'current' : 'new';
   };
   const lines = [had, valueItems(received?.rows ?? []), result];
@@ -153,7 +154,7 @@ function drawAgreement(sums, width) {
  * @param {number} width
  * @param {number} height
  */
-export function drawMerge({ cards, messages: all }, resultLabel, width, height) {
+export function drawMerge({ cards, messages: all, isSplit }, resultLabel, width, height) {
   const carrying = all
     .map((message) => ({ ...message, rows: valueRows(withZeros(message.rows, cards[0].rows)) }))
     .map((message) => ({ ...message, title: '', rows: message.rows.map((row) => ({ ...row, label: '' })) }))
@@ -195,10 +196,21 @@ export function drawMerge({ cards, messages: all }, resultLabel, width, height) 
         ? { x: middle.x, y: middle.y + end * (band / 2 - 6) }
         : { x: middle.x + end * (width / 2 - inset - radius - 12), y: band / 2 - 4 + sign * 18 },
     );
+    if (isSplit) {
+      // The message ends at the wall, and its card stays on the sender's side.
+      const end = narrow ? { x: width / 2 + sign * 24, y: middle.y + sign * 6 } : { x: middle.x + sign * 6, y: from.y };
+      const start = narrow ? { x: end.x, y: from.y } : from;
+      const x = (start.x + end.x) / 2 + sign * (narrow ? card.width / 2 + 14 : 10);
+      const beside = translate(x - card.width / 2, (start.y + end.y - card.height) / 2, card.body);
+      return [messageArrow(messages[i], start, end), beside];
+    }
     const via = narrow ? middle : { x: middle.x, y: 2 * middle.y - from.y };
     const placed = translate(middle.x - card.width / 2, middle.y - card.height / 2, card.body);
     return [messageArrow(messages[i], from, to, via), placed];
   });
   const agreement = translate(width / 2, band + box.height / 4, drawAgreement(sums, width - 2 * box.width - 40));
-  return { body: [holders, between, agreement], height: band + box.height * (narrow ? 2 : 1) + 4 };
+  const divider = wall(
+    narrow ? `M4 ${box.height + 2 + band / 2}H${width - 4}` : `M${width / 2} 4V${band + box.height}`,
+  );
+  return { body: [holders, between, isSplit ? divider : agreement], height: band + box.height * (narrow ? 2 : 1) + 4 };
 }

@@ -14,6 +14,7 @@ import {
   rectangle,
   STATUS_STYLE,
   translate,
+  wall,
 } from '../shapes.js';
 import { textWidth, truncate } from '../text.js';
 import { forestLayout } from './graph-layout.js';
@@ -245,8 +246,9 @@ export function hashLegend({ vertices }, width) {
  * @param {number} height
  * @param {boolean} [formula] Writes each root as the hash of its children, in place of the comparison.
  */
-export function drawHashTrees({ vertices, edges }, width, height, formula) {
+export function drawHashTrees({ vertices, edges, sides }, width, height, formula) {
   const roots = rootsOf(vertices);
+  const isSplit = new Set(roots.map(({ node }) => sides?.[node - 1])).size > 1;
   if (width < NARROW) {
     const trees = roots.map((root) => drawTree(root, vertices, { width, height: height / 2, ownerOnRight: false }));
     const pitch = Math.max(...trees.map((one) => one.height));
@@ -254,6 +256,7 @@ export function drawHashTrees({ vertices, edges }, width, height, formula) {
       const sum = label(one.rootX + 46, ROOT_Y, `= ${hashOfChildren(roots[i], vertices)}`, { size: 20, weight: 650 });
       return translate(0, i * pitch, [one.body, formula ? sum : nothing]);
     });
+    if (isSplit) body.push(wall(`M4 ${pitch - 8}H${width - 4}`));
     return { body, height: pitch * trees.length };
   }
   const space = { width: treeWidth(width, roots.length), height };
@@ -269,6 +272,8 @@ export function drawHashTrees({ vertices, edges }, width, height, formula) {
       return label(i * pitch + trees[i].rootX + (i ? -48 : 48), ROOT_Y, i ? `${text} =` : `= ${text}`, style);
     });
     body.push(sums);
+  } else if (isSplit) {
+    body.push(wall(`M${width / 2} 4V${height - 8}`), pill({ x: width / 2, y: ROOT_Y }, words.views.partition));
   } else if (comparison && trees.length === 2) {
     const [from, to] = [trees[0].rootX + 52, pitch + trees[1].rootX - 52];
     body.push(arrow({ x: from, y: ROOT_Y }, { x: to, y: ROOT_Y }, { color: COLOR.edge, head: false }));

@@ -2,6 +2,7 @@
 import { sidesOf } from '../../stage/layout/sides.js';
 import { nothing } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
+import { windowStart } from '../affected.js';
 import { describeCard } from '../card.js';
 import { neutralRow, withPlainClock } from '../rows.js';
 import { COLOR, heading, legend, paragraph, translate } from '../shapes.js';
@@ -128,7 +129,8 @@ export const topologyView = {
   markdown: { reports: 'graphs', spec: ({ nodes, report }) => ({ nodes, graph: report }) },
 
   async load({ client, run }, spec) {
-    const { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, route } = spec;
+    const { graph: name = 'neighbors', nodes, key, neutral, clocks, bars, route } = spec;
+    const since = windowStart(run, spec);
     const plain = withNetwork(await client.ask('graph', { name, nodes, key, since }), run);
     if (name === 'neighbors' && !spec.layout) await prepareLayout(plain);
     const links = bars === false ? { ...plain, bars: [] } : plain;
@@ -138,8 +140,10 @@ export const topologyView = {
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;
     const routed = route ? withRoute(graph, run.shown.parent) : graph;
     if (!run.shown.cut || !run.cuts) return routed;
-    const split = showsUpdate ? withPartition(routed, sidesOf(run.cuts, run.shown.nodes).sides) : routed;
-    return { ...split, sides: run.cuts.sides };
+    // The run's own copy may arrive after this load.
+    const cuts = await client.ask('cuts');
+    const split = showsUpdate ? withPartition(routed, sidesOf(cuts, run.shown.nodes).sides) : routed;
+    return { ...split, sides: cuts.sides };
   },
 
   draw(graph, spec, { width, height, press }) {

@@ -3,7 +3,7 @@ import { nothing } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
 import { drawCard, fittingSize } from '../card.js';
 import { neutralRow } from '../rows.js';
-import { arrow, COLOR, disc, label, paragraph, path, translate } from '../shapes.js';
+import { arrow, COLOR, disc, label, paragraph, path, translate, wall } from '../shapes.js';
 import { textWidth } from '../text.js';
 import { areConcurrent, compareCounters, deriveCounters } from './clock-comparison.js';
 import { noteText } from './graph-notes.js';
@@ -89,7 +89,7 @@ function drawReplaced(x, y, cardWidth, width) {
  * @param {boolean} labeled
  */
 const drawPartition = (x, y, height, labeled) => [
-  path(`M${x} ${y - height / 2}v${height}`, { color: COLOR.ink, width: 8 }),
+  wall(`M${x} ${y - height / 2}v${height}`),
   label(x, y - height / 2 - 24, labeled ? words.views.partition : '', { size: 28, weight: 700, anchor: 'middle' }),
 ];
 

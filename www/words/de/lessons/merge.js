@@ -38,5 +38,5 @@ export default {
     'kann nur wachsen; zum Löschen braucht es Tombstones. Der Zähler behält pro Knoten den höchsten Stand, ' +
     'zusammen also {total}. Anders als bei „Stille Post“ werden Werte exakt kopiert. Dynamo behält stattdessen ' +
     'widersprüchliche Versionen für den Client.',
-  next: 'Drück auf Trennen, zweimal Eingeben, dann Verbinden. Was zeigen beide Zähler nun?',
+  next: 'Knoten 2 hat erhöht. Drück zweimal Eingeben, dann Verbinden. Was ist die Summe?',
 };

@@ -37,5 +37,5 @@ export default {
     'und auch die zweite Nachricht kann Daten tragen (Scuttlebutt: van Renesse et al. 2008). Das funktioniert, ' +
     'weil jeder Eintrag nur einen Schreiber hat. Hier hat ein Eintrag 1 kB, und nur Knoten 1 beginnt einen ' +
     'Abgleich.',
-  next: 'Drück auf Trennen, dann zweimal auf Eingeben. Welche Version stünde nun in jedem Digest?',
+  next: 'Drück auf Trennen, zweimal Eingeben, dann Verbinden. Welche Version nennt jeder Digest?',
 };

@@ -38,5 +38,5 @@ export default {
     'crece; para borrar hacen falta lápidas. El contador guarda la cuenta más alta de cada nodo, que suman ' +
     '{total}. A diferencia del teléfono roto, los valores se copian tal cual. Dynamo, en cambio, guarda las ' +
     'versiones en conflicto para el cliente.',
-  next: 'Pulsa Dividir, Contar dos veces y luego Reconectar. ¿Qué marcan los dos contadores?',
+  next: 'El nodo 2 ya sumó. Pulsa Contar dos veces y luego Reconectar. ¿Cuál es el total?',
 };

@@ -36,5 +36,5 @@ export default {
     'Cassandra llama a estos tres mensajes SYN, ACK y ACK2. Un resumen real lleva una versión por nodo, y el ' +
     'segundo mensaje también puede llevar datos (Scuttlebutt: van Renesse et al. 2008). Funciona porque cada ' +
     'entrada tiene un solo escritor. Aquí una entrada ocupa 1 kB y solo el nodo 1 inicia intercambios.',
-  next: 'Pulsa Dividir y luego Contar dos veces. ¿En qué versión está ahora cada nodo?',
+  next: 'Pulsa Dividir, Contar dos veces y luego Reconectar. ¿Qué versión anuncia cada nodo?',
 };
