@@ -86,7 +86,7 @@ const againstStorm = ({ main }, text) => ({
 /** @type {(value: string) => import('../types.js').StageView} */
 const toll = (value) => ({ headline: { value, note: 'declaredDead', at: [21, 14] }, badges: false });
 const BASICS = { kind: 'sequence', nodes: [2, 1], startedBy: [2], hide: ['timer'], since: 'basics', until: 'basics' };
-const ON_SERVER = { focus: [SERVER] };
+const ON_SERVER = { focus: [SERVER], about: SERVER };
 const ONSET = withQueue({ limit: DEADLINE, follow: 'ack' });
 const RACE = withQueue({ limit: TIMEOUT, follow: 'refutation', isChartOptional: true });
 

@@ -6,9 +6,9 @@ import { windowStart } from '../affected.js';
 import { describeCard } from '../card.js';
 import { neutralRow, withPlainClock } from '../rows.js';
 import { COLOR, heading, legend, paragraph, translate } from '../shapes.js';
+import { withBrokenLinks, withPartition } from './broken-links.js';
 import { layOut, prepareLayout } from './graph-layout.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
-import { withBrokenLinks, withPartition, withRoute } from './graph-route.js';
 import { drawHashRing, ringLegend } from './hash-ring.js';
 import { drawHashTrees, hashLegend } from './hash-trees.js';
 import { drawLayers } from './layers.js';
@@ -116,8 +116,7 @@ function withNetwork(graph, { shown, protocol, names }) {
 }
 
 /**
- * `route` draws the latest update's path as arrows.
- * @type {ViewKind<TopologySpec & { route?: boolean }, Graph>}
+ * @type {ViewKind<TopologySpec, Graph>}
  */
 export const topologyView = {
   tab: {
@@ -129,7 +128,7 @@ export const topologyView = {
   markdown: { reports: 'graphs', spec: ({ nodes, report }) => ({ nodes, graph: report }) },
 
   async load({ client, run }, spec) {
-    const { graph: name = 'neighbors', nodes, key, neutral, clocks, bars, route } = spec;
+    const { graph: name = 'neighbors', nodes, key, neutral, clocks, bars } = spec;
     const since = windowStart(run, spec);
     const plain = withNetwork(await client.ask('graph', { name, nodes, key, since }), run);
     if (name === 'neighbors' && !spec.layout) await prepareLayout(plain);
@@ -138,11 +137,10 @@ export const topologyView = {
     const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;
-    const routed = route ? withRoute(graph, run.shown.parent) : graph;
-    if (!run.shown.cut || !run.cuts) return routed;
+    if (!run.shown.cut || !run.cuts) return graph;
     // The run's own copy may arrive after this load.
     const cuts = await client.ask('cuts');
-    const split = showsUpdate ? withPartition(routed, sidesOf(cuts, run.shown.nodes).sides) : routed;
+    const split = showsUpdate ? withPartition(graph, sidesOf(cuts, run.shown.nodes).sides) : graph;
     return { ...split, sides: cuts.sides };
   },
 

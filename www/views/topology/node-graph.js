@@ -38,13 +38,13 @@ const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
  * @param {Point} from
  * @param {Point} to
  * @param {Layout} layout
- * @param {{ rivals: Point[], branches: Point[], lines: Point[], labeled: boolean, roomy: boolean }} constraints
+ * @param {{ rivals: Point[], branches: Point[], lines: Point[], labeled: boolean }} constraints
  *   `branches` are also avoided, and a label avoids the points on other `lines`.
  */
-function route(from, to, { centers, radius, width, height }, { rivals, branches, lines, labeled, roomy }) {
+function route(from, to, { centers, radius, width, height }, { rivals, branches, lines, labeled }) {
   const discs = [...centers.values()];
   const obstacles = discs.filter((point) => point !== from && point !== to);
-  const clearance = labeled || roomy ? 1.5 * radius : radius + 4;
+  const clearance = labeled ? 1.5 * radius : radius + 4;
   let best = { via: from, middle: from, points: [from], cost: Infinity };
   for (const bend of BENDS) {
     const offset = (bend * radius) / (distance(from, to) || 1);
@@ -119,7 +119,6 @@ export function drawNodeGraph(graph, layout) {
     return child && above ? [[child, above]] : [];
   });
   const key = messageLegend(graph, layout);
-  const isRoute = graph.name === 'route';
   const dense = edges.length > DENSE;
   const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
   /** @type {{ ends: Point[], via: Point, middle: Point, points: Point[], text: string }[]} */
@@ -144,14 +143,13 @@ export function drawNodeGraph(graph, layout) {
         branches,
         lines: routed.flatMap(({ points }) => points),
         labeled: text !== '',
-        roomy: isRoute,
       });
       routed.push({ ends: [from, to], ...found, text });
       via = found.via;
     }
     // A link of the network carries nothing, so it is gray and its head is open.
-    const isLink = edge.style === 'solid' && (isRoute ? !edge.directed : graph.name === 'neighbors');
-    const style = isLink ? { color: COLOR.edge, width: isRoute ? 2.5 : 4 } : EDGE_STYLE[edge.style];
+    const isLink = edge.style === 'solid' && graph.name === 'neighbors';
+    const style = isLink ? { color: COLOR.edge, width: 4 } : EDGE_STYLE[edge.style];
     const head = edge.directed && edge.style !== 'broken' && (isLink ? 'open' : true);
     const [start, end] = [
       toward(from, via, radius + (edge.style === 'message' ? 12 : 0)),

@@ -48,7 +48,6 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} Bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# Verbindung', other: '# Verbindungen' }),
   notShown: (/** @type {number} */ total) => `${count(total)} weitere ausgeblendet.`,
-  route: 'Weg des Updates',
   blockedLink: 'durch Partition oder Absturz getrennt',
   deadLink: 'Verbindung zu abgestürztem Knoten',
   fullMesh: (/** @type {number} */ node) =>

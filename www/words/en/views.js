@@ -48,7 +48,6 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# link', other: '# links' }),
   notShown: (/** @type {number} */ total) => `${count(total)} more not shown.`,
-  route: 'route of the update',
   blockedLink: 'cut by a partition or a crash',
   deadLink: 'link to a crashed node',
   fullMesh: (/** @type {number} */ node) =>

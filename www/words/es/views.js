@@ -48,7 +48,6 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# enlace', other: '# enlaces' }),
   notShown: (/** @type {number} */ total) => `${count(total)} más sin mostrar.`,
-  route: 'ruta del valor',
   blockedLink: 'cortado por una partición o una caída',
   deadLink: 'enlace a un nodo caído',
   fullMesh: (/** @type {number} */ node) =>

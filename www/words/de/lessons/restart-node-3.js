@@ -27,7 +27,7 @@ export default {
     both: 'Mit jedem von beiden',
   },
   why:
-    'Alle anderen haben das Update, also gelingt jeder Pull. Ein Push verfehlt Knoten 3 in zwei von drei Fällen, ' +
+    'Alle verbreiten das Update noch, also gelingt jeder Pull. Ein Push verfehlt Knoten 3 in zwei von drei Fällen, ' +
     'alle drei also in (2/3)³ ≈ 30 % der Runden.',
   takeaway: 'Solange andere ein Update verbreiten, holt es ein Knoten per Pull nach.',
   result: 'Nur durch Fragen (Pull)',

@@ -27,7 +27,7 @@ export default {
     both: 'Cualquiera de los dos',
   },
   why:
-    'Todos los demás tienen el valor, así que cualquier pull sirve. Un push falla dos de cada tres veces; los tres ' +
+    'Los demás aún difunden el valor, así que cualquier pull sirve. Un push falla dos de cada tres veces; los tres ' +
     'fallan en (2/3)³ ≈ 30 % de las rondas.',
   takeaway: 'Mientras otros difundan un cambio, un nodo reiniciado lo obtiene con pull.',
   result: 'Solo preguntar (pull)',

@@ -1,30 +1,7 @@
-/** Shows, on a network's links, the route that the latest update took, and which links lead to crashed nodes. */
+/** Marks the links that a crash or a partition has broken. */
 import { words } from '../../words/words.js';
 
 /** @import { Edge, Graph } from '../reports.js' */
-
-/**
- * Turns each link that first brought a node the update into an arrow.
- * @param {Graph} graph
- * @param {ArrayLike<number>} parents Who first told each node, or 0.
- * @returns {Graph}
- */
-export function withRoute(graph, parents) {
-  const told = (/** @type {string} */ from, /** @type {string} */ to) => parents[Number(to) - 1] === Number(from);
-  /** @type {(edge: Edge) => Edge} */
-  const mark = (edge) => {
-    const { from, to, style } = edge;
-    if (style === 'broken') return edge;
-    if (told(to, from)) return { ...edge, from: to, to: from, directed: true };
-    return { ...edge, directed: told(from, to) };
-  };
-  const edges = graph.edges.map(mark).sort((a, b) => Number(a.directed) - Number(b.directed));
-  /** @type {Graph['legend']} */
-  const legend = [];
-  if (edges.some(({ directed }) => directed)) legend.push({ style: 'solid', label: words.views.route });
-  if (edges.some(({ style }) => style === 'broken')) legend.push({ style: 'broken', label: words.views.deadLink });
-  return { ...graph, name: 'route', edges, legend };
-}
 
 /**
  * Draws a broadcast tree's lazy links to crashed nodes as broken, like its eager ones, and adds them to the legend.
