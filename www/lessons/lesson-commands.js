@@ -22,8 +22,9 @@ export const lessonCommandHooks = ({ run, view }) => ({
     const shared = commonPrefixLength(view.lessonCommands, run.history.commands);
     view.lessonCommands = view.lessonCommands.slice(0, shared);
   },
-  remember: () => ({ lessonCommands: view.lessonCommands }),
-  recall({ lessonCommands = [] }) {
+  remember: () => ({ lessonCommands: view.lessonCommands, turnStart: view.turnStart }),
+  recall({ lessonCommands = [], turnStart = null }) {
+    view.turnStart = turnStart;
     view.lessonCommands = lessonCommands;
   },
 });

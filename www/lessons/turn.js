@@ -8,9 +8,6 @@ import { kindsOf, resolveSpec } from './view-specs.js';
 
 /** @import { Track } from './track.js' */
 
-/** @param {import('../app.js').App} app */
-const clusterOf = ({ run, setup }) => `${run.shown.nodes} ${setup.topology}`;
-
 /**
  * Returns whether placed nodes leave no way for a partition's wall. The stage's own layout regroups them.
  * @param {import('../app.js').App} app
@@ -33,9 +30,9 @@ export class Turn {
   #awaitsSlider = false;
   /** The system that the task is about. */
   #protocol = '';
-  /** The size and shape that the lesson's picture is for. */
-  #cluster = '';
   #keepsPicture = false;
+  /** Whether a partition has made the nodes leave the lesson's places. */
+  #isRegrouped = false;
 
   /**
    * @param {import('../app.js').App} app
@@ -61,7 +58,7 @@ export class Turn {
     // One node's view and a chosen line of the story need their own captions.
     if (view.eyes || view.picked) return '';
     // The run's captions need a stage that shows its questions.
-    const isDue = run.acts.length === view.lessonActs || this.#views || view.color === 'plain';
+    const isDue = run.acts.length === view.lessonActs || this.#views || view.isPlain;
     return view.turnStart !== null && isDue ? this.task : '';
   }
 
@@ -102,10 +99,10 @@ export class Turn {
     else if (!(await app.open(setup, { paused: true, isDetour: false }))) return;
     this.#track = track;
     this.#protocol = app.setup.protocol;
-    this.#cluster = clusterOf(app);
-    this.#keepPicture();
     if (needsOwnRun) app.view.lessonCommands = app.run.history.commands;
     app.view.turnStart = needsOwnRun ? at : app.run.shown.now;
+    this.#isRegrouped = false;
+    this.#keepPicture();
     app.refresh();
     if (needsOwnRun) await app.run.seek(at);
     if (this.isOn) app.session.play();
@@ -122,17 +119,17 @@ export class Turn {
     this.#keepPicture();
   }
 
-  /** Keeps the lesson's picture, also in a new run, until the user chooses another cluster or arrangement. */
+  /** Keeps the lesson's picture in the run that it handed over. It may be false of another, as a hash ring would be. */
   #keepPicture() {
-    const { view, session, run } = this.#app;
-    if (!session.isIn('free')) return;
-    if (lacksWall(this.#app)) this.#cluster = '';
-    const isSame = view.arrange === 'usual' && clusterOf(this.#app) === this.#cluster;
-    const picture = isSame ? this.#track?.taskView : undefined;
+    const { view, run } = this.#app;
+    this.#isRegrouped = run.shown.cut && (this.#isRegrouped || Boolean(lacksWall(this.#app)));
+    const isWanted = view.turnStart !== null && view.arrange === 'usual' && !this.#isRegrouped;
+    const picture = isWanted ? this.#track?.taskView : undefined;
     // Free play hides no node.
     const fits = Object.keys(picture?.places ?? {}).length === run.shown.nodes;
+    const isStagedByStep = view.since !== null;
     if (fits && !view.places) Object.assign(view, picture);
-    else if (!fits && this.#keepsPicture) view.stage({ arrange: view.arrange });
+    else if (!fits && this.#keepsPicture && !isStagedByStep) view.stage({ color: view.color, arrange: view.arrange });
     this.#keepsPicture = fits;
   }
 
@@ -159,8 +156,8 @@ export class Turn {
    */
   #hasLeftTask(track) {
     if (track.lesson.nextIn === 'slider') return track.strayed || this.#showsWhatIf;
-    const { session, setup } = this.#app;
-    return session.isIn('lesson') || setup.protocol !== this.#protocol;
+    const { session, setup, isOpening } = this.#app;
+    return session.isIn('lesson') || isOpening || setup.protocol !== this.#protocol;
   }
 
   #focusSlider() {

@@ -32,7 +32,7 @@ import { FILLS } from './visual-language.js';
  * @property {(frame: Frame, index: number) => string[] | null} [lines]  Replace the word. With null, a disc shows what its node holds.
  * @property {boolean} [hasAnswers]  Whether those lines are set like the answers to a question.
  * @property {(frame: Frame, clock: number) => (Row & { nodes: number })[]} legend  The kinds that some node has.
- * @property {(view: { eyes: number, about?: number, color: string }) => boolean} [reigns]  Whether it shows whatever was chosen. Nobody can choose it.
+ * @property {(view: { eyes: number, about?: number, isPlain?: boolean, color: string }) => boolean} [reigns]  Whether it shows whatever was chosen. Nobody can choose it.
  * @property {(frame: Frame, selected: number) => number} [about]  The node of which all shall tell what they believe.
  */
 

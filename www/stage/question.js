@@ -7,7 +7,7 @@ import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
-/** @typedef {Pick<import('../session/view.js').View, 'asks' | 'since' | 'at' | 'color' | 'earlierThan'>} QuestionView */
+/** @typedef {Pick<import('../session/view.js').View, 'asks' | 'since' | 'at' | 'isPlain' | 'earlierThan'>} QuestionView */
 
 const SECOND_US = 1e6;
 /** How long a reply stands before the question returns, at the usual speed. */
@@ -18,8 +18,8 @@ export const REPLY_MS = 6000;
  * and plain nodes show no answers.
  * @param {QuestionView} view
  */
-export const showsQuestions = ({ asks, since, at, color }) =>
-  asks && since === null && at === null && color !== 'plain';
+export const showsQuestions = ({ asks, since, at, isPlain }) =>
+  asks && since === null && at === null && !isPlain;
 
 /**
  * Under a merge rule, a node that has an update need not say its word, so the question must not name it.

@@ -87,6 +87,8 @@ export interface Staging {
   eyes: number;
   /** Colors each node by what it believes about this one; 0 for none. */
   about: number;
+  /** For a task: plain nodes, and no question. Unlike `color`, it does not travel in links. */
+  isPlain: boolean;
   /** The node whose update is traced back to its source; 0 for none. */
   followed: number;
   /** Whether the count of informed nodes may be shown. */

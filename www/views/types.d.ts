@@ -98,8 +98,6 @@ export interface TopologySpec extends BaseSpec {
   /** Default: `neighbors`. */
   graph?: string;
   key?: string;
-  /** Replaces the graph's own layout. */
-  layout?: 'ring' | 'line' | 'star' | 'force';
   /** Lets the user add and remove links, by the action `toggleLink`. */
   editable?: boolean;
   /** Takes the positions from this graph of the same nodes, so that they hold still while links are edited. */

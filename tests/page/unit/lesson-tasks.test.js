@@ -88,6 +88,23 @@ test('a partition has its wall in a task whose places leave no way for one', asy
   await frame();
   await frame(GLIDE_MS);
   assert.ok(app.stage.scene.walls.length > 0);
+  await press('partition');
+  await frame();
+  await frame(GLIDE_MS);
+  assert.ok(app.stage.scene.layout.isPlaced, 'the places return after Heal');
+});
+
+test('a task’s marks do not outlast its run', async () => {
+  await beginTask(lessonOf('dynamo'));
+  assert.ok(app.view.ring);
+  await app.fresh({ ...app.setup, seed: 77 });
+  await frame();
+  assert.equal(app.view.ring, null);
+  await beginTask(lessonOf('poisoned'));
+  assert.equal(app.stage.scene.question, null);
+  await app.goHome();
+  await frame();
+  assert.deepEqual([app.stage.scene.coloring.name, app.view.hasTask], ['knows', false]);
 });
 
 test('lessons have the dots and the colors of free play', async () => {

@@ -94,7 +94,7 @@ export default {
       label: 'Packet loss',
       result: 'At {value} loss, the rumor typically misses {left} of {nodes} nodes. Anti-entropy reaches them all.',
     },
-    next: 'Loss is still 50%. Press Inject: how many nodes get the rumor? Then turn on Anti-entropy.',
+    next: 'Inject a few rumors, one at a time. How much does their reach vary? Then try Anti-entropy.',
   },
   scenario:
     `gossip 6; protocol rumor; nodes ${NODES}; seed 109; set mode push; set stop sends; set k 4; set loss 50%; ` +

@@ -40,7 +40,7 @@ export default {
   minutes: 3,
   terms: ['falsePositive', 'incarnation'],
   nextFrom: 'end',
-  nextView: { badges: false, about: CUT_OFF },
+  nextView: { badges: false },
   words: {
     name: 'One-way network failures',
     goal: 'Predict how SWIM behaves when a link fails in only one direction.',

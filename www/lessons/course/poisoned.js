@@ -31,7 +31,7 @@ export default {
   terms: ['checksum'],
   nextFrom: 'change',
   // A count would take the corrupt version for the latest write, because it is higher.
-  nextView: { cards: CARDS, messages: MESSAGES, color: 'plain' },
+  nextView: { cards: CARDS, messages: MESSAGES, isPlain: true },
   words: {
     name: 'Corrupt gossip: Amazon S3',
     goal: 'Follow one corrupted message through a cluster, and judge the ways to recover from it.',

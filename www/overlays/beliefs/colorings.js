@@ -2,6 +2,7 @@
 import { BELIEF, isUp } from '../../engine/frame.js';
 import { LOOKS, sorting } from '../../stage/colors.js';
 import { STEPS } from '../../stage/steps.js';
+import { BADGE } from '../../stage/visual-language.js';
 import { beliefWord, words } from '../../words/words.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -56,7 +57,8 @@ function beliefColoring(name, reigns, news) {
   /** @type {(frame: Frame, index: number) => string[]} */
   const lines = ({ held, subject }, i) => {
     if (held[i] === BELIEF.DEAD) return words.question.verdictOn(String(subject), 1);
-    return held[i] === BELIEF.SUSPECT ? [words.question.kinds.dead.faces[1]] : [];
+    // “suspects” does not fit at a lesson's text size.
+    return held[i] === BELIEF.SUSPECT ? [`${subject}: ${BADGE.symbols.suspect}`] : [];
   };
   /** @param {Frame} frame */
   const rows = (frame) => [

@@ -77,7 +77,7 @@ const FOR_LESSONS = [
   }),
   sorting({
     name: 'plain',
-    reigns: ({ color, eyes }) => color === 'plain' && !eyes,
+    reigns: ({ color, eyes, isPlain }) => (isPlain || color === 'plain') && !eyes,
     look: () => LOOKS.empty,
     word: () => '',
     rows: () => [{ label: words.state.up, look: LOOKS.empty }],

@@ -42,7 +42,7 @@ export default (page) => ({
       act(app) {
         const { repertoire, run, protocol, view } = app;
         const { name } = next(repertoire.colorsFor(run.shown, protocol.groups).filter(({ reigns }) => !reigns), view.color);
-        Object.assign(view, { color: name, eyes: 0 });
+        Object.assign(view, { color: name, eyes: 0, about: 0 });
         app.say(words.picture.colored(words.stage.colors[name]));
       },
     },

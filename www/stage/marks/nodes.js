@@ -234,9 +234,10 @@ function drawStopped(context, { letters, question }, number, x, y, { look, radiu
 function drawContents(context, { letters, layout, question, coloring }, number, x, y, { lines, radius }) {
   // A shortened value can still be recognized, but a shortened answer cannot.
   const isWord = coloring.hasAnswers || (question && words.question.kinds[question.kind].faces.length > 0);
-  const least = question || isWord ? MIN_ANSWER_SIZE * letters : letters;
+  const least = question ? MIN_ANSWER_SIZE * letters : letters;
   const ems = Math.max(...lines.map((line) => measure(context, line, 600, 1)));
-  if (lines.length === 0 || (isWord && ems * least > 1.8 * radius)) {
+  const isTooTall = coloring.hasAnswers && (lines.length + 1) * least > 1.6 * radius;
+  if (lines.length === 0 || isTooTall || (isWord && ems * least > 1.8 * radius)) {
     // A shape's discs can be small, and their numbers then share one size.
     const [span, widest] = layout.isShaped ? [1.5, String(layout.count).replace(/./g, '0')] : [1.7, number];
     const room = (span * radius) / Math.max(1, measure(context, widest, 600, 1));

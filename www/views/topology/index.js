@@ -54,7 +54,7 @@ function drawGraph(graph, spec, { width, height, press }) {
   if (graph.layout === 'hash-ring') return drawHashRing(graph, width, height);
   if (graph.layout === 'layers') return drawLayers(graph, width, height);
   if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height, spec.formula);
-  const model = spec.layoutLike ?? (spec.layout ? { ...graph, layout: spec.layout, network: undefined } : graph);
+  const model = spec.layoutLike ?? graph;
   const layout = { ...layOut(model, width, height), width, height };
   const handles = graph.vertices.map(({ id, node }) => ({ x: 0, y: 0, ...layout.centers.get(id), node }));
   return { body: [drawNodeGraph(graph, layout), press ? linkEditor(handles, layout.radius, press) : nothing], height };
@@ -131,7 +131,7 @@ export const topologyView = {
     const { graph: name = 'neighbors', nodes, key, neutral, clocks, bars } = spec;
     const since = windowStart(run, spec);
     const plain = withNetwork(await client.ask('graph', { name, nodes, key, since }), run);
-    if (name === 'neighbors' && !spec.layout) await prepareLayout(plain);
+    if (name === 'neighbors') await prepareLayout(plain);
     const links = bars === false ? { ...plain, bars: [] } : plain;
     const whole = name === 'broadcast' ? withBrokenLinks(links) : links;
     const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);

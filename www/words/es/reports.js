@@ -195,9 +195,9 @@ export default {
 
   // Captions
   'Once a round, every node that knows tells one other, at random.':
-    'Una vez por ronda, quien lo sabe se lo cuenta a otro al azar.',
+    'Cada ronda, quien lo sabe se lo cuenta a otro al azar.',
   'Once a round, every node that knows tells others, at random.':
-    'Una vez por ronda, quien lo sabe se lo cuenta a varios al azar.',
+    'Cada ronda, quien lo sabe se lo cuenta a varios al azar.',
   'Each node asks random peers whether they have news.': 'Cada nodo pregunta a otros, al azar, si tienen novedades.',
   'Each node calls random peers, and both share their news.':
     'Cada nodo intercambia novedades con otros, elegidos al azar.',
@@ -205,9 +205,9 @@ export default {
     'En cada ronda, cada nodo envía sus datos a otro al azar.',
   'Each round, every node pulls data from a random peer.': 'En cada ronda, cada nodo pide datos a otro al azar.',
   'Once a round, every node that knows tells a neighbor, at random.':
-    'Una vez por ronda, quien lo sabe se lo cuenta a un vecino al azar.',
+    'Cada ronda, quien lo sabe se lo cuenta a un vecino al azar.',
   'Once a round, every node that knows tells neighbors, at random.':
-    'Una vez por ronda, quien lo sabe se lo cuenta a vecinos al azar.',
+    'Cada ronda, quien lo sabe se lo cuenta a vecinos al azar.',
   'Each node asks random neighbors whether they have news.': 'Cada nodo pregunta a vecinos al azar si hay novedades.',
   'Each node calls random neighbors, and both share their news.':
     'Cada nodo intercambia novedades con vecinos al azar.',

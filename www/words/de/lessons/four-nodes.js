@@ -41,5 +41,5 @@ export default {
     'Die Versionen vergibt ein Zähler im Simulator, als nummerierte ein einziger Client seine Updates; ein ' +
     'angehaltener Knoten erhält die Nummer erst beim Fortsetzen. Knoten teilen keinen solchen Zähler, daher ' +
     'brauchen unabhängige Schreiber eine Merge-Regel.',
-  next: 'Drück Eingeben, warte auf 4 von 4 und wiederhole das. Sind es immer gleich viele Runden?',
+  next: 'Drück fünfmal Eingeben und warte jeweils auf 4 von 4. Wie stark schwankt die Zahl der Runden?',
 };

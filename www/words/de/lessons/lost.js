@@ -46,5 +46,5 @@ export default {
     label: 'Paketverlust',
     result: 'Bei {value} Verlust verfehlt das Gerücht typisch {left} von {nodes} Knoten. Anti-Entropie erreicht alle.',
   },
-  next: 'Weiter 50 % Verlust. Drück auf Eingeben: Wie viele erreicht das? Schalte dann Anti-Entropie ein.',
+  next: 'Gib nacheinander ein paar Gerüchte ein. Wie weit kommen sie? Probier dann Anti-Entropie.',
 };

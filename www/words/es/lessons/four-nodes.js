@@ -41,5 +41,5 @@ export default {
     'ese estado. Las versiones salen de un contador del simulador, como si un solo cliente numerara sus escrituras; ' +
     'la de un nodo en pausa se numera al reanudarlo. Los nodos no comparten tal contador, así que los escritores ' +
     'independientes necesitan una regla de fusión.',
-  next: 'Pulsa Contar, espera a 4 de 4 y repite. ¿Tarda siempre las mismas rondas?',
+  next: 'Pulsa Contar y espera a 4 de 4, cinco veces. ¿Cuál es el mínimo de rondas, y el máximo?',
 };

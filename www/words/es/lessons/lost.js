@@ -46,5 +46,5 @@ export default {
     label: 'Pérdida de paquetes',
     result: 'Con {value} de pérdidas, el rumor suele omitir {left} de {nodes} nodos. La antientropía llega a todos.',
   },
-  next: 'Sigue el 50 % de pérdida. Pulsa Contar: ¿a cuántos nodos llega? Luego activa Antientropía.',
+  next: 'Cuenta varios rumores, de uno en uno. ¿Cuánto varía su alcance? Luego prueba Antientropía.',
 };
