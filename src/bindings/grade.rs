@@ -34,7 +34,8 @@ pub fn program_error_line(program: &str) -> Option<u32> {
 /// cannot run.
 ///
 /// `seed` determines the faults. `file` is the text of a challenge file to use instead of the built-in `challenge`.
-/// A `file` that is not a string is ignored.
+/// If neither gives a seed, the faults are those of the program `seeds_of`, or else of `program` itself.
+/// A `file` or `seeds_of` that is not a string is ignored.
 #[wasm_bindgen]
 pub fn grade(
     program: &str,
@@ -44,12 +45,14 @@ pub fn grade(
     // Without an explicit type, wasm-bindgen declares a parameter as required if a later one has such a type.
     #[wasm_bindgen(unchecked_optional_param_type = "number | null")] seed: Option<u32>,
     #[wasm_bindgen(unchecked_optional_param_type = "string | null")] file: JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "string | null")] seeds_of: JsValue,
 ) -> Result<JsValue, JsValue> {
     let file = file.as_string();
     let assignment = file.map_or_else(|| grade::find(challenge).map(Assignment::from), |file| Assignment::parse(&file));
     let assignment = assignment.map_err(|problem| refusal(&problem))?;
     let test = assignment.tests.iter().find(|test| test.name == row);
     let missing = || refusal(&Problem::new("row", format!("The challenge “{challenge}” has no row “{row}”.")));
-    let result = test.ok_or_else(missing)?.grade(program, runs, seed).map_err(|problems| to_js(&problems))?;
-    Ok(to_js(&result))
+    let original = seeds_of.as_string().unwrap_or_else(|| program.into());
+    let result = test.ok_or_else(missing)?.grade_with_seeds_of(program, runs, seed, &original);
+    result.map(|result| to_js(&result)).map_err(|problems| to_js(&problems))
 }

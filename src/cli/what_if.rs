@@ -334,6 +334,7 @@ fn label(measure: Measure) -> String {
         Measure::RequestLatency => "Request latency",
         Measure::Messages => "Messages",
         Measure::MessagesPerNode => "Messages per node",
+        Measure::TotalMessages => "Total for the spread",
         Measure::Bytes => "Traffic",
         Measure::OutOfDateTime => "Time until replicas agree",
         Measure::LostWrites => "Writes lost",

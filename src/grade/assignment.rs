@@ -103,6 +103,21 @@ pub struct TestResult {
     pub call: Option<CallQuery>,
     /// The line of the Python error that crashed a node in the failing run.
     pub error_line: Option<u32>,
+    /// The update that a node lacks in the failing run, if that is the failure.
+    pub missing: Option<MissingUpdate>,
+}
+
+/// An entry of `known` that did not reach a node.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct MissingUpdate {
+    /// The key, such as `x3`.
+    pub key: String,
+    /// The node that writes the key.
+    pub origin: u32,
+    /// The value that was written.
+    pub version: u32,
 }
 
 /// A run that failed.
@@ -145,9 +160,20 @@ impl Test {
     ///
     /// The runs' seeds derive from `seed`, else from the challenge file's seed, else from the program's text.
     pub fn grade(&self, program: &str, runs: u32, seed: Option<u32>) -> Result<TestResult, Problems> {
+        self.grade_with_seeds_of(program, runs, seed, program)
+    }
+
+    /// Like [`grade`](Self::grade), but with the seeds that the program `original` would get.
+    pub(crate) fn grade_with_seeds_of(
+        &self,
+        program: &str,
+        runs: u32,
+        seed: Option<u32>,
+        original: &str,
+    ) -> Result<TestResult, Problems> {
         let program = &text::normalize(program);
         program::read(program).map_err(|problem| vec![problem])?;
-        let source = seed.or(self.seed).map_or_else(|| program.clone(), |seed| seed.to_string());
+        let source = seed.or(self.seed).map_or_else(|| text::normalize(original), |seed| seed.to_string());
         let seed_of = |run: u32| {
             let bytes = source.bytes().chain(self.name.bytes());
             (bytes.fold(dice::mix(run.into()), |hash, byte| dice::mix(hash ^ u64::from(byte))) >> 32) as u32
@@ -253,6 +279,11 @@ impl Counterexample {
             scenario: scenario::write(&plan.setup),
         };
         let onset = gap.onset.map(|onset| onset.micros() as f64);
+        let missing = gap.news.map(|update| MissingUpdate {
+            key: program::key(update.subject),
+            origin: update.subject.number(),
+            version: update.version,
+        });
         Ok(TestResult {
             seed: Some(seed),
             failure: Some(failure),
@@ -260,6 +291,7 @@ impl Counterexample {
             printed,
             call,
             error_line: gap.error_line,
+            missing,
             ..result
         })
     }

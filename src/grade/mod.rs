@@ -19,7 +19,7 @@ mod rules;
 mod run;
 
 pub use crate::protocols::program::error_line;
-pub use assignment::{Assignment, Test, TestResult};
+pub use assignment::{Assignment, MissingUpdate, Test, TestResult};
 pub use gap::{Gap, entry};
 pub use plan::{Demand, Look, Plan};
 pub use rules::{Description, TestDescription};

@@ -49,6 +49,8 @@ pub enum Measure {
     FalseDeaths,
     /// Messages sent per second, divided by the larger of the numbers of live nodes at the window's start and end.
     MessagesPerNode,
+    /// The messages that the whole cluster sends from the last `inject` until every node has stopped spreading.
+    TotalMessages,
 }
 
 /// The unit of a [`Measure`].
@@ -65,6 +67,7 @@ pub enum Unit {
     PerSecond,
     BytesPerSecond,
     PerMinute,
+    Messages,
 }
 
 /// What must have happened in a run for a [`Measure`] to have a value.
@@ -107,6 +110,7 @@ impl Measure {
             Self::StandbyNodes | Self::FalseDeaths => Unit::Nodes,
             Self::FalseAlarms => Unit::PerMinute,
             Self::Messages | Self::MessagesPerNode => Unit::PerSecond,
+            Self::TotalMessages => Unit::Messages,
             Self::Bytes => Unit::BytesPerSecond,
         }
     }
@@ -119,7 +123,7 @@ impl Measure {
     /// Returns the action that the measure requires, or `None` if it has a value in every run.
     pub fn action(self) -> Option<Action> {
         match self {
-            Self::SpreadTime | Self::LastDelivery | Self::Missed => Some(Action::Inject),
+            Self::SpreadTime | Self::LastDelivery | Self::Missed | Self::TotalMessages => Some(Action::Inject),
             Self::EstimateTime | Self::EstimateError => Some(Action::Average),
             Self::DetectionTime | Self::OutageTime => Some(Action::Crash),
             Self::StaleReads | Self::FailedRequests | Self::RequestLatency | Self::OutOfDateTime => {

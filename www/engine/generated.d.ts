@@ -382,7 +382,9 @@ export type Challenge = {
   /** The graded variables, and the rules that apply to every test. */
   rules: Array<string>,
   /** The tests. */
-  rows: Array<TestDescription>, };
+  rows: Array<TestDescription>,
+  /** Whether the challenge file sets a `seed`, so that every program gets the same faults. */
+  has_fixed_seed: boolean, };
 
 /** One thing that a node believes. */
 export type Claim = {
@@ -1298,13 +1300,13 @@ export type Mark = {
 export type MarkKind = "suspect" | "dead" | "alive" | "false-positive" | "peak";
 
 /** A quantity that “What if” compares. Less is better in all of them. */
-export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths" | "messages-per-node";
+export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths" | "messages-per-node" | "total-messages";
 
 /** Whether a measure is a setting's benefit or its cost. */
 export type MeasureRole = "gain" | "cost";
 
 /** The unit of a [`Measure`]. */
-export type MeasureUnit = "seconds" | "share" | "nodes" | "per-second" | "bytes-per-second" | "per-minute";
+export type MeasureUnit = "seconds" | "share" | "nodes" | "per-second" | "bytes-per-second" | "per-minute" | "messages";
 
 /** One measure's result in one run. */
 export type Measured = {
@@ -1431,6 +1433,15 @@ export type MindView = {
   timers: Array<[string, number, boolean]>,
   /** The node's view of the others, and their view of it. `None` if the protocol has no failure detector. */
   beliefs: BeliefsView | null, };
+
+/** An entry of `known` that did not reach a node. */
+export type MissingUpdate = {
+  /** The key, such as `x3`. */
+  key: string,
+  /** The node that writes the key. */
+  origin: number,
+  /** The value that was written. */
+  version: number, };
 
 /** The running peers that one node wrongly suspects or considers dead. */
 export type Mistakes = {
@@ -1827,7 +1838,7 @@ export type ProtocolEntry = {
 
 /** What to measure for a change. */
 export type Question = {
-  /** Two or three measures. The first is the setting's main effect. */
+  /** Two to four measures. The first is the setting's main effect. */
   measures: Array<Asked>,
   /** The ids of `measures`, with the measurement periods to use for both the old and the new value. */
   scope: Scope,
@@ -2084,7 +2095,7 @@ export type RunningTimer = {
 export type Sample = {
   /** The run's seed. */
   seed: number,
-  /** The number of events that the run processed. */
+  /** The number of events that the run processed, without those that only `total-messages` waited for. */
   events: number,
   /** The messages sent between the start of the first measure and its result. */
   messages: number,
@@ -2607,7 +2618,9 @@ export type TestResult = {
   /** A query for the handler call to blame in the failing run; see [`find_call`](crate::stepper::find_call). */
   call: CallQuery | null,
   /** The line of the Python error that crashed a node in the failing run. */
-  error_line: number | null, };
+  error_line: number | null,
+  /** The update that a node lacks in the failing run, if that is the failure. */
+  missing: MissingUpdate | null, };
 
 /** The threshold that a gauge's values are compared with. */
 export type Threshold = {

@@ -90,6 +90,7 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
         Measure::OutOfDateTime => requests::out_of_date(span),
         Measure::StaleReads | Measure::FailedRequests | Measure::RequestLatency => requests::meter(measure, model),
         Measure::MessagesPerNode => messages_per_node(span),
+        Measure::TotalMessages => Box::new(move |run, before| total_messages(span, run, before)),
         Measure::FalseAlarms | Measure::Messages | Measure::Bytes => {
             let is_lossless = model.is_lossless();
             Box::new(move |run, before| rate(measure, span, is_lossless, run, before))
@@ -252,6 +253,14 @@ fn why_no_false_alarms(run: &dyn Trial, is_lossless: bool) -> Reason {
     } else {
         Reason::LossTolerated
     }
+}
+
+/// Counts the messages of a spread, which goes on after the last delivery until every node has stopped.
+fn total_messages(span: Span, run: &dyn Trial, before: &Counters) -> Next {
+    if run.awaits_commands() || !run.has_spread_ended() {
+        return span.poll(run.now(), Measured::NOT_WITHIN);
+    }
+    Next::Done(Measured::value((run.tally().sent - before.sent) as f64))
 }
 
 /// Measures the message rate of the average live node.

@@ -92,7 +92,7 @@ impl Scope {
 pub struct Sample {
     /// The run's seed.
     pub seed: u32,
-    /// The number of events that the run processed.
+    /// The number of events that the run processed, without those that only `total-messages` waited for.
     pub events: u64,
     /// The messages sent between the start of the first measure and its result.
     pub messages: u64,

@@ -23,7 +23,7 @@ const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Question {
-    /// Two or three measures. The first is the setting's main effect.
+    /// Two to four measures. The first is the setting's main effect.
     pub measures: Vec<Asked>,
     /// The ids of `measures`, with the measurement periods to use for both the old and the new value.
     pub scope: Scope,
@@ -95,13 +95,21 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
         },
         None => asked(impact.measure, impact.role),
     };
-    let mut measures: Vec<_> = impacts.iter().map(ask).collect();
+    let is_load = |impact: &Impact| impact.measure == Measure::MessagesPerNode;
+    let mut measures: Vec<_> = impacts.iter().filter(|one| declared.is_some() || !is_load(one)).map(ask).collect();
     adapt(&mut measures, [before, after]);
     // A larger cluster sends more in total even if the load on each node is constant. During a spread, though, the
-    // load would seem to fall, because more of the nodes are still waiting for the update.
+    // load would seem to fall, because more of the nodes are still waiting for the update. A protocol whose
+    // nodes send regardless declares the load itself.
     let is_spread = measures.iter().any(|asked| asked.id.action() == Some(Action::Inject));
-    if setting == "nodes" && !is_spread && measures.iter().any(|asked| asked.id == Measure::Messages) {
+    let [has_rate, has_load] =
+        [Measure::Messages, Measure::MessagesPerNode].map(|id| measures.iter().any(|asked| asked.id == id));
+    if setting == "nodes" && has_rate && !has_load && (!is_spread || impacts.iter().any(is_load)) {
         measures.push(asked(Measure::MessagesPerNode, Role::Cost));
+    }
+    // Under a stop rule, a higher rate may only mean that the same messages are sent sooner.
+    if setting == "fanout" && has_rate && is_spread && before.has_stop_rule() && after.has_stop_rule() {
+        measures.push(asked(Measure::TotalMessages, Role::Cost));
     }
     let overlaps = |model: &Model| model.is_sloppy && model.clients.is_some_and(|clients| clients.quorums_overlap);
     for asked in &mut measures {

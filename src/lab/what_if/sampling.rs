@@ -56,6 +56,10 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
         before = meters::Counters::of(run.run.tally());
     }
     let mut messages = 0;
+    // Waiting for the total must change neither the window of a rate nor the number of seeds, which follows the events.
+    let is_total = |one: &Pending| scope.measures[one.position] == Measure::TotalMessages;
+    let is_spread = |one: &Pending| scope.measures[one.position].action() == Some(Action::Inject) && !is_total(one);
+    let mut events = None;
     while let Some(due) = pending.iter().map(|one| one.due).min() {
         let is_stepping = pending.iter().any(|one| one.watches_events);
         let is_due = !(is_stepping && run.happen(due));
@@ -85,14 +89,18 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
             }
             !matches!(next, Next::Done(_))
         });
-        if has_result && !pending.iter().any(|one| scope.measures[one.position].action() == Some(Action::Inject)) {
+        if has_result && !pending.iter().any(is_spread) {
             pending.retain(|one| !one.is_provisional);
+        }
+        if has_result && pending.iter().all(is_total) {
+            events = events.or(Some(run.events));
         }
     }
     for one in pending.iter().filter(|one| !one.is_provisional) {
         results[one.position] = Measured::none(Reason::TooLarge).between(one.from, run.run.now().max(one.from));
     }
-    Ok(Sample { seed, events: run.events, messages, results, limits: run.run.tally().limits.iter().collect() })
+    let events = events.unwrap_or(run.events);
+    Ok(Sample { seed, events, messages, results, limits: run.run.tally().limits.iter().collect() })
 }
 
 /// Returns a placeholder result for every measure, and a measuring callback for each measure whose action the scenario

@@ -5,14 +5,17 @@ use crate::kit::cards;
 use crate::kit::content::{self, Content, Merged};
 use crate::kit::repair::Message;
 use crate::protocol::{NodeId, Reporter, Update};
-use crate::report::Measure::{Bytes, LostWrites, SpreadTime};
-use crate::report::Trend::{Ranked, Varies};
+use crate::report::Measure::{Bytes, LostWrites, Messages, MessagesPerNode, SpreadTime};
+use crate::report::Trend::{Ranked, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Merkle, Reason, TradeOff, common};
 use crate::settings::Settings;
 
 const TRADE_OFFS: &[TradeOff] = &[
-    common::SPREAD_NODES,
+    TradeOff::new(
+        "nodes",
+        &[Impact::gain(SpreadTime, Rises), Impact::cost(Messages, Rises), Impact::cost(MessagesPerNode, Varies)],
+    ),
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,
     common::SPREAD_TOPOLOGY,
