@@ -8,6 +8,11 @@ export const program = {
   run: 'Tests starten',
   stop: 'Stopp',
   next: 'läuft',
+  solved: 'Aufgabe gelöst: Alle Tests sind bestanden.',
+  confirming: 'Alle Tests bestanden. Gegenprobe mit neuen Seeds …',
+  unconfirmed:
+    'Mit den bisherigen Seeds waren alle Tests bestanden, aber neue Seeds haben diesen Fehler gefunden. Sie gelten auch für die nächsten Änderungen.',
+  lacksKey: (/** @type {string} */ key) => `kein ${key}`,
   replay: 'Ansehen',
   shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
     `Gezeigt mit ${nodes} statt ${tested} Knoten: Der kleinere Cluster scheitert genauso.`,

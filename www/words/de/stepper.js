@@ -11,6 +11,7 @@ export const stepper = {
   message: 'Eingehende Nachricht',
   write: 'Update vom Client',
   variables: (/** @type {number} */ node) => `Variablen von Knoten ${node}`,
+  beforeCall: 'Die Knoten vor diesem Aufruf',
   back: 'Zurück',
   step: 'Schritt',
   nextEvent: 'Nächstes Ereignis',

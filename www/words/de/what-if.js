@@ -172,6 +172,7 @@ export const whatIf = {
       same: 'die Nachrichtenrate ist etwa gleich',
     },
     'messages-per-node': { label: 'Nachrichten pro Knoten und Sekunde' },
+    'total-messages': { label: 'Nachrichten insgesamt' },
     bytes: {
       label: 'Bytes pro Sekunde',
       less: 'der Cluster sendet weniger Bytes pro Sekunde',
@@ -214,6 +215,8 @@ export const whatIf = {
     mainCost: 'Die Hauptkosten zeigt erst ein anderer Lauf.',
     effect: 'Dieser Lauf kann nicht zeigen, wozu die Einstellung dient.',
   },
+  sameTotal: (/** @type {number} */ messages) =>
+    `Die Summe bleibt gleich: ${plural(messages, { one: '# Nachricht', other: '# Nachrichten' })}.`,
   onlyDiesOut: 'Die Ausbreitung endet nur früher, weil sie versiegt.',
   unclear: (measure) => `„${measure}“ zeigt keinen klaren Unterschied`,
   onlySeemsFaster: 'Dadurch scheint auch der Absturz früher erkannt zu werden.',

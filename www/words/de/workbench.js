@@ -54,7 +54,7 @@ export default {
     ofLiveNodes: 'Anteil der lebenden Knoten',
     informed: 'Informierte Knoten',
     detected: 'Ausfall erkannt von',
-    rounds: 'Runden',
+    rounds: 'Runden seit Beginn des Laufs',
     now: 'dieser Lauf',
     theory: 'Theorie',
     about: 'Zur Theorie',
@@ -228,6 +228,7 @@ export default {
 
   timeline: {
     name: 'Zeitachse',
+    runTime: 'Laufzeit',
     futures: 'Andere Zweige',
     done(/** @type {string} */ verb, /** @type {string[]} */ given) {
       const [whom, what] = given;

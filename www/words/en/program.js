@@ -8,6 +8,11 @@ export const program = {
   run: 'Run the tests',
   stop: 'Stop',
   next: 'running',
+  solved: 'Challenge solved: every test passes.',
+  confirming: 'All tests passed. Confirming with new seeds…',
+  unconfirmed:
+    'All tests passed with the earlier seeds, but new seeds found this failure. Your next edits keep the new seeds.',
+  lacksKey: (/** @type {string} */ key) => `no ${key}`,
   replay: 'Replay',
   shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
     `Shown with ${nodes} nodes instead of ${tested}: the smaller cluster fails in the same way.`,

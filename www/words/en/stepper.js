@@ -11,6 +11,7 @@ export const stepper = {
   message: 'Incoming message',
   write: 'Client write',
   variables: (/** @type {number} */ node) => `Variables on node ${node}`,
+  beforeCall: 'The nodes before this handler ran',
   back: 'Step back',
   step: 'Step',
   nextEvent: 'Next event',

@@ -153,6 +153,7 @@ const measures = {
     same: 'the message rate is about the same',
   },
   'messages-per-node': { label: 'Messages per node per second' },
+  'total-messages': { label: 'Messages in total' },
   bytes: {
     label: 'Bytes per second',
     less: 'the cluster sends fewer bytes per second',
@@ -257,6 +258,8 @@ export const whatIf = {
     mainCost: 'The main cost needs another run.',
     effect: 'This run cannot show what the setting is for.',
   },
+  sameTotal: (/** @type {number} */ messages) =>
+    `The total is the same: ${plural(messages, { one: '# message', other: '# messages' })}.`,
   onlyDiesOut: 'The spread ends sooner only because it dies out.',
   unclear: (/** @type {string} */ measure) => `there is no clear difference in ${lowercased(measure)}`,
   onlySeemsFaster: 'That also makes the crash seem to be detected sooner.',

@@ -53,7 +53,7 @@ export default {
     ofLiveNodes: 'share of live nodes',
     informed: 'Informed nodes',
     detected: 'Nodes aware of the crash',
-    rounds: 'rounds',
+    rounds: 'rounds since the run began',
     now: 'this run',
     theory: 'theory',
     about: 'About the theory',
@@ -217,6 +217,7 @@ export default {
 
   timeline: {
     name: 'Timeline',
+    runTime: 'run time',
     futures: 'Other branches',
     /** What was done there, in a word or two: the verb of the command, and what it was given. */
     done(/** @type {string} */ verb, /** @type {string[]} */ given) {

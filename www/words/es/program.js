@@ -8,6 +8,11 @@ export const program = {
   run: 'Ejecutar las pruebas',
   stop: 'Parar',
   next: 'en marcha',
+  solved: 'Reto resuelto: pasan todas las pruebas.',
+  confirming: 'Pasaron todas las pruebas. Confirmando con semillas nuevas…',
+  unconfirmed:
+    'Todas las pruebas pasaron con las semillas anteriores, pero las nuevas encontraron este fallo. Se conservan para los próximos cambios.',
+  lacksKey: (/** @type {string} */ key) => `sin ${key}`,
   replay: 'Ver',
   shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
     `Se muestra con ${nodes} nodos en vez de ${tested}: el clúster más pequeño falla igual.`,

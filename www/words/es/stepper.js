@@ -11,6 +11,7 @@ export const stepper = {
   message: 'Mensaje entrante',
   write: 'Escritura del cliente',
   variables: (/** @type {number} */ node) => `Variables del nodo ${node}`,
+  beforeCall: 'Los nodos antes de esta llamada',
   back: 'Paso atrás',
   step: 'Paso',
   nextEvent: 'Siguiente evento',

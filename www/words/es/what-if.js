@@ -179,6 +179,7 @@ export const whatIf = {
       same: 'la tasa de mensajes es casi igual',
     },
     'messages-per-node': { label: 'Mensajes por nodo y segundo' },
+    'total-messages': { label: 'Mensajes en total' },
     bytes: {
       label: 'Bytes por segundo',
       less: 'el clúster envía menos bytes por segundo',
@@ -221,6 +222,8 @@ export const whatIf = {
     mainCost: 'El coste principal requiere otra ejecución.',
     effect: 'Esta ejecución no puede mostrar para qué sirve el ajuste.',
   },
+  sameTotal: (/** @type {number} */ messages) =>
+    `El total es el mismo: ${plural(messages, { one: '# mensaje', other: '# mensajes' })}.`,
   onlyDiesOut: 'La difusión acaba antes solo porque se extingue.',
   unclear: (measure) => `no hay una diferencia clara en ${lowercased(measure)}`,
   onlySeemsFaster: 'Por eso también parece que la caída se detecta antes.',

@@ -55,7 +55,7 @@ export default {
     ofLiveNodes: 'proporción de nodos vivos',
     informed: 'Nodos informados',
     detected: 'Nodos que notan la caída',
-    rounds: 'rondas',
+    rounds: 'rondas desde el inicio',
     now: 'esta prueba',
     theory: 'teoría',
     about: 'Sobre la teoría',
@@ -221,6 +221,7 @@ export default {
 
   timeline: {
     name: 'Línea de tiempo',
+    runTime: 'tiempo total',
     futures: 'Otras ramas',
     done(/** @type {string} */ verb, /** @type {string[]} */ given) {
       const [whom, what] = given;
