@@ -1,5 +1,6 @@
 /** Reduces the engine's record of a question to what the stage draws, which is small enough to send with each frame. */
 import { playFor } from './play.js';
+import { roundOf } from './rounds.js';
 
 /** @import { AnswerRecord } from './generated.js' */
 /** @import { Outlook } from './look-ahead.js' */
@@ -60,8 +61,18 @@ export function narrativeWithin(engine, id, ms) {
  * @param {number} length Of a round.
  */
 export function roundsOf({ start, counts }, length) {
-  const rounds = counts.map(({ at, yes }) => ({ round: Math.ceil((at - start) / length), yes }));
+  const rounds = counts.map(({ at, yes }) => ({ round: roundOf(at - start, length), yes }));
   return rounds.filter(({ yes }, i) => yes !== rounds[i - 1]?.yes);
+}
+
+/**
+ * Returns the current update's record, with the last count of each round; null unless it spreads in rounds.
+ * @param {import('./types.js').Workshop} engine
+ */
+export function readSpread(engine) {
+  const question = engine.questions().questions.find(({ kind }) => kind === 'update');
+  const record = question && engine.answer_record(question.id, question.revision, true);
+  return question && record?.round ? { ...record, round: record.round, noun: question.noun } : null;
 }
 
 /**

@@ -1,13 +1,43 @@
 /** Counts rounds as an update's bars do: in gossip intervals since its injection. */
 
-/** @import { Frame } from './types.js' */
+/** @import { AnswerSummary } from './answer-summary.js' */
+/** @import { ActionQuestion, Frame } from './types.js' */
 
 /** @type {WeakMap<Frame, { summaries: Frame['summaries'], rounds: Uint16Array, latest: number }>} */
 const cache = new WeakMap();
 const MAX_ROUND = 0xffff;
 
+/**
+ * Returns the round of an event, `elapsed` after the update. The update itself is round 0. Synchronous rounds begin
+ * within one `length` of it, so their numbers do not depend on the moment of the click.
+ * @param {number} elapsed
+ * @param {number} length
+ */
+export const roundOf = (elapsed, length) => Math.max(0, Math.ceil(elapsed / length));
+
+/**
+ * Returns the latest round that is over or has changed the count. The count on screen is that round's.
+ * @param {Pick<AnswerSummary, 'start' | 'round' | 'rounds'>} summary Of an update that spreads in rounds.
+ * @param {number} now
+ */
+export const roundReached = ({ start, round, rounds }, now) =>
+  Math.max(rounds.at(-1)?.round ?? 0, Math.floor((now - start) / (round ?? Infinity)));
+
+/**
+ * Returns the counts for the bars. While the update is on its way, they include the rounds that reached nobody.
+ * @param {ActionQuestion | undefined} question
+ * @param {AnswerSummary} summary
+ * @param {number} now
+ */
+export function roundsSoFar(question, summary, now) {
+  const { rounds } = summary;
+  const last = rounds.at(-1);
+  const round = roundReached(summary, now);
+  return question?.state === 'open' && last && round > last.round ? [...rounds, { ...last, round }] : rounds;
+}
+
 /** @type {(start: number, length: number) => (time: number) => number} */
-const counterFrom = (start, length) => (time) => Math.max(0, Math.ceil((time - start) / length));
+const counterFrom = (start, length) => (time) => roundOf(time - start, length);
 
 /** @param {Float64Array} times NaN for never. */
 const firstOf = (times) =>
@@ -34,14 +64,17 @@ function barCounter(frame) {
 }
 
 /**
- * Counts from the update, as its bars and the nodes' cards do. Without one, the run's own rounds apply.
+ * Counts from the update, as its bars and the nodes' cards do. Returns undefined without an update.
  * @param {Frame} frame
  */
 export function currentRound(frame) {
+  const spread = spreadOf(frame);
+  if (spread) return roundReached(spread, frame.now);
   const question = frame.questions?.questions[0];
   const writtenAt = question?.kind === 'update' ? firstOf(frame.heard_at) : Infinity;
-  const sinceWrite = writtenAt < Infinity ? counterFrom(writtenAt, frame.interval) : undefined;
-  return (barCounter(frame) ?? sinceWrite)?.(frame.now) ?? Math.floor(frame.round);
+  if (writtenAt === Infinity) return undefined;
+  const rounds = [{ round: receivedRounds(frame).latest - 1, yes: frame.knows }];
+  return roundReached({ start: writtenAt, round: frame.interval, rounds }, frame.now);
 }
 
 /**

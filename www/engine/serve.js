@@ -3,7 +3,7 @@
  * It never runs ahead of a request, so it cannot flood the page; it never works longer than a slice, so a
  * request never waits long behind another. Only requests about the run wait until a seek has arrived.
  */
-import { AnswerSummaries } from './answer-summary.js';
+import { AnswerSummaries, readSpread } from './answer-summary.js';
 import { AttachedReader } from './attached.js';
 import { codeApi } from './code.js';
 import { gunzip } from './gunzip.js';
@@ -276,7 +276,7 @@ function workerApi(loadGlue, answersOf, seeker) {
  * What is asked of the run on screen.
  * @param {() => Glue} glue
  * @param {Seeker} [seeker] By default, seeks are not sliced.
- * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'restore' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'narrate' | 'track' | 'cuts' | 'story' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
+ * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'restore' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'narrate' | 'track' | 'cuts' | 'story' | 'look' | 'series' | 'spread' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
  */
 export function runApi(glue, seeker = new Seeker(Infinity)) {
   /** @type {Played} */
@@ -329,6 +329,7 @@ export function runApi(glue, seeker = new Seeker(Infinity)) {
       return run.lookedTables(run.engine.zones().length);
     },
     series: () => run.engine.series(),
+    spread: () => readSpread(run.engine),
     log: (from, max) => run.engine.log(from, max),
     setup: () => run.engine.setup(),
     share: () => shareOf(glue(), run.engine),

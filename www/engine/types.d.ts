@@ -304,7 +304,7 @@ export interface Glue extends ClusterGlue {
   challenges(): Challenge[];
   programErrorLine(program: string): number | undefined;
   /** Runs a program so many times through one row of a challenge; throws problems where it can't run. */
-  grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string): Verdict;
+  grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string, seedsOf?: string): Verdict;
   parseChallenge(file: string): Challenge;
   /** Returns a warning for each test that an empty program passes. */
   challengeWarnings(file: string): string[];
@@ -395,11 +395,12 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   /** Whose tables to send from now on, when there are too many nodes for all; answers with them. */
   look(nodes: number[]): NodeView[];
   series(): Series;
+  spread(): ReturnType<typeof import('./answer-summary.js').readSpread>;
   log(from: number, most: number): LogLine[];
   /** See `Glue`. */
   challenges(): Challenge[];
   programErrorLine(program: string): number | undefined;
-  grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string): Verdict;
+  grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string, seedsOf?: string): Verdict;
   parseChallenge(file: string): Challenge;
   /** Returns a warning for each test that an empty program passes. */
   challengeWarnings(file: string): string[];

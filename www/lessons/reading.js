@@ -1,6 +1,7 @@
 /** What lessons read from the moments of a run. */
 import { numberOf } from '../engine/facts.js';
 import { BELIEF, NODE, isUp } from '../engine/frame.js';
+import { roundOf } from '../engine/rounds.js';
 
 /** @import { Moment } from './types.js' */
 
@@ -38,7 +39,7 @@ export const writtenAt = ({ heard_at: heard, now }) => heard.reduce((first, at) 
  */
 export function informedByRound({ frame }) {
   const start = writtenAt(frame);
-  const rounds = frame.heard_at.filter((at) => at >= start).map((at) => Math.ceil((at - start) / frame.interval));
+  const rounds = frame.heard_at.filter((at) => at >= start).map((at) => roundOf(at - start, frame.interval));
   const last = rounds.reduce((max, round) => Math.max(max, round), 0);
   const counts = Array(last + 1).fill(0);
   for (const round of rounds) counts[round] += 1;

@@ -2,7 +2,10 @@
 import { words } from '../words/words.js';
 
 /** @import { Setup } from '../engine/types.js' */
-/** @typedef {{ setup: Setup, round: number[], knows: (number | null)[], told: number | null }} Line  `told`: the round of the first inject. */
+/**
+ * `told` is the round of the inject, and `answeredIn` the one since which every live node has its update.
+ * @typedef {{ setup: Setup, round: number[], knows: (number | null)[], told: number | null, answeredIn?: number }} Line
+ */
 
 const PARTS = Object.freeze(['protocol', 'nodes', 'topology', 'seed']);
 /** Behind the value, where it alone would not say what it is. @type {Record<string, (value: string) => string>} */
@@ -29,7 +32,7 @@ export function difference(then, now, usual) {
 
 /**
  * Moved sideways until both runs were told something in the same round: only then can their shapes be compared.
- * @param {Line} line @param {Line} to
+ * @param {Omit<Line, 'setup'>} line @param {Line} to
  */
 export function aligned({ round, told }, to) {
   const shift = told === null || to.told === null ? 0 : to.told - told;

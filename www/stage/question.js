@@ -1,25 +1,27 @@
 /** Which of the engine's questions is on the stage, and what it reads like there. */
 import { settlesAgain } from '../engine/answer-summary.js';
 import { ANSWER, hadNoEffect, hasStoppedNodes, isJoiningRing, omitsNodes, timedFrom } from '../engine/questions.js';
+import { roundOf, roundReached } from '../engine/rounds.js';
 import { decimal, words } from '../words/words.js';
 import { accusesLiveNodes, facesOf, mistakeOf, statedBelief, verdictFace } from './beliefs.js';
 import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
-/** @typedef {Pick<import('../session/view.js').View, 'asks' | 'since' | 'at' | 'isPlain' | 'earlierThan'>} QuestionView */
+/** @import { View } from '../session/view.js' */
+/** @typedef {Pick<View, 'asks' | 'since' | 'at' | 'isPlain' | 'earlierThan' | 'missing'>} QuestionView */
 
 const SECOND_US = 1e6;
 /** How long a reply stands before the question returns, at the usual speed. */
 export const REPLY_MS = 6000;
 
 /**
- * Returns whether the stage is free to show questions. A lesson's step and a replay of who heard first use it otherwise,
- * and plain nodes show no answers.
+ * Returns whether the stage is free to show questions. A lesson's step, a replay of who heard first and a failed test
+ * use it otherwise, and plain nodes show no answers.
  * @param {QuestionView} view
  */
-export const showsQuestions = ({ asks, since, at, isPlain }) =>
-  asks && since === null && at === null && !isPlain;
+export const showsQuestions = ({ asks, since, at, missing, isPlain }) =>
+  asks && since === null && at === null && !missing && !isPlain;
 
 /**
  * Under a merge rule, a node that has an update need not say its word, so the question must not name it.
@@ -287,11 +289,10 @@ export function stopwatchOf(question, frame) {
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
-export function roundsTaken({ id, kind, action, start, end, state }, { summaries }) {
+export function roundsTaken({ id, kind, action, start, end, state }, { summaries, now }) {
   const length = summaries?.[id]?.round;
   if (!length || kind !== 'update' || action !== 'inject' || state === 'stuck' || end === start) return undefined;
-  // Until the answer, the count is that of the latest bar, and so is its round.
-  return end === null ? summaries[id].rounds.at(-1)?.round : Math.ceil((end - start) / length);
+  return end === null ? roundReached(summaries[id], now) : roundOf(end - start, length);
 }
 
 /**

@@ -69,7 +69,12 @@ function plotOf(gauge, spec, peers) {
   const alike = [gauge, ...peers.filter(({ name, unit }) => name === gauge.name && unit === gauge.unit)];
   return {
     title,
-    x: { label: '', suffix: ' s', min: since / SECOND_US, max: until / SECOND_US },
+    x: {
+      label: spec.labelsTime ? words.timeline.runTime : '',
+      suffix: ' s',
+      min: since / SECOND_US,
+      max: until / SECOND_US,
+    },
     y: {
       label: spec.title === undefined ? unit : `${title} (${unit})`,
       shortLabel: unit,

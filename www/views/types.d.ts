@@ -82,6 +82,8 @@ export interface ChartSpec extends BaseSpec {
   subject?: number;
   /** `false` leaves out the subject's true state and its heartbeats above the curve. */
   lanes?: boolean;
+  /** Whether the x axis says that it counts from the start of the run, unlike the stopwatch. */
+  labelsTime?: boolean;
   /** The y axis reaches at least this far. */
   max?: number;
 }

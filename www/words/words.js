@@ -99,7 +99,8 @@ export function statusSentence(frame) {
   const quiet = frame.believes && frame.updates === 0; // then it is said of beliefs how many are down
   // A second count of the same update, among all nodes, would contradict the question's.
   const countsOthers = frame.questions?.questions.some(({ kind, noun, rumor }) => kind === 'update' && (noun !== 'nodes' || rumor));
-  return say.round(currentRound(frame), [
+  const round = currentRound(frame);
+  return (round === undefined ? say.runRound : say.round)(round ?? Math.floor(frame.round), [
     ...(frame.updates > 0 || quiet || frame.estimates.length > 0 ? [] : [say.nothing]),
     countsOthers ? say.up(frame.up, frame.nodes - absent) : headline(frame),
     ...(quiet ? [] : [downPart(frame)]),

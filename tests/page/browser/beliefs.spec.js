@@ -63,7 +63,7 @@ test('a large cluster is a sample, and says so', async ({ page }) => {
 
 test('who is not there yet looks like nobody who crashed, and a click lets it join', async ({ page }) => {
   await stand(page, 12, 'protocol swim\nnodes 8\nseed 3\nset absent 2\nat 5s kill 3');
-  await expect(status(page)).toHaveText(/^round 12: 5 of 6 up, 2 not joined, [01] of 1 down no longer thought to be up/);
+  await expect(status(page)).toHaveText(/^round 12 of the run: 5 of 6 up, 2 not joined, [01] of 1 down no longer thought to be up/);
   await expect(node(page, 8)).toContainText(words.state.notThere);
   await node(page, 8).click({ delay: 120 });
   await expectCaption(page, /ode 8/);

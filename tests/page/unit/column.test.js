@@ -39,8 +39,8 @@ test('three rounds without a change become a gap, two do not, and none trail the
 test('the status line and “round received” count the rounds of the bars', () => {
   const { scene } = screenAt('swim; nodes 24; at 7.1s inject 1', 9, STAGES.lesson, { color: 'heard' });
   const { frame, question, coloring } = scene;
-  // memberlist gossips every 200 ms, and probes every second.
-  assert.match(statusSentence(frame), /^round 10:/);
+  // memberlist gossips every 200 ms, and probes every second. After 1.9 s, nine rounds are over.
+  assert.match(statusSentence(frame), /^round 9:/);
   const received = Array.from(frame.state, (_, i) => Number(/\d+/.exec(coloring.word(frame, i))[0]));
   const bars = barsOf(frame.summaries[question.id], frame.now);
   assert.ok(bars.length > 2);

@@ -89,7 +89,7 @@ test('the chart ends at the frame on screen, even if the engine is ahead', async
   const app = appOf('protocol rumor; nodes 50; seed 1; set clock rounds; at 0s inject 1 pizza', 3.5);
   app.engine.advance(6e6, Infinity);
   const { current } = await new SpreadView(app).load();
-  assert.equal(current.round.at(-1), 3.5);
+  assert.equal(current.round.at(-1), 3);
   // Time does not run backward, and no node forgets the update.
   for (const values of [current.round, current.knows]) {
     const ascending = values.toSorted((a, b) => a - b);

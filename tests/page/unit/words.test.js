@@ -7,8 +7,8 @@ import { bytes, headline, nodeName, pace, seconds, spokenOf, statusSentence, wor
 const frame = (changes) => ({ round: 6.7, nodes: 1000, up: 997, knows: 812, updates: 1, state: new Uint8Array(), estimates: [], parent: [], ...changes });
 
 test('the live region states round, news and losses', () => {
-  assert.equal(statusSentence(frame({})), 'round 6: 812 of 997 know, 3 down out of 1,000 nodes');
-  assert.equal(statusSentence(frame({ updates: 0 })), 'round 6: nothing injected yet, 997 of 1,000 up, 3 down');
+  assert.equal(statusSentence(frame({})), 'round 6 of the run: 812 of 997 know, 3 down out of 1,000 nodes');
+  assert.equal(statusSentence(frame({ updates: 0 })), 'round 6 of the run: nothing injected yet, 997 of 1,000 up, 3 down');
 });
 
 test('the headline counts who knows, or who is up before there is anything to know', () => {
@@ -19,9 +19,9 @@ test('the headline counts who knows, or who is up before there is anything to kn
 test('who has not been there yet is neither up nor down, and no part of the whole', () => {
   const state = new Uint8Array([NODE.UP, 0, NODE.ABSENT, NODE.UP | NODE.FROZEN]);
   const four = frame({ nodes: 4, up: 2, knows: 1, state });
-  assert.equal(statusSentence(four), 'round 6: 1 of 2 know, 1 down out of 3 nodes, 1 not joined');
+  assert.equal(statusSentence(four), 'round 6 of the run: 1 of 2 know, 1 down out of 3 nodes, 1 not joined');
   assert.equal(headline(four), '1 of 2 know');
-  assert.equal(statusSentence({ ...four, updates: 0 }), 'round 6: nothing injected yet, 2 of 3 up, 1 down, 1 not joined');
+  assert.equal(statusSentence({ ...four, updates: 0 }), 'round 6 of the run: nothing injected yet, 2 of 3 up, 1 down, 1 not joined');
   assert.deepEqual([1, 2, 3, 4].map((node) => nodeName({ ...four, updates: 0 }, node)), ['Node 1, up', 'Node 2, down', 'Node 3, not joined', 'Node 4, paused']);
 });
 

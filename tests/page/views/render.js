@@ -1,6 +1,7 @@
 // Plays a scenario on the real engine and renders views of it to markup, without a browser.
 import './document.js';
 import { readAct } from '../../../www/engine/acts.js';
+import { readSpread } from '../../../www/engine/answer-summary.js';
 import { VIEW_KINDS } from '../../../www/views/kinds.js';
 import { loadEngine } from '../lessons/engine.js';
 
@@ -16,7 +17,8 @@ export function play(scenario, seconds) {
   const acts = engine.setup().commands.map(readAct);
   const run = { shown: engine.frame(engine.now()), clock: engine.now(), protocol: engine.protocol(), acts };
   const code = (node) => engine.code(node).advance(engine, 2 ** 31);
-  const ask = async (name, ...args) => (name === 'code' ? code(...args) : engine[name](...args));
+  const own = { code, spread: () => readSpread(engine) };
+  const ask = async (name, ...args) => (name in own ? own[name](...args) : engine[name](...args));
   return { engine, run, client: { ask } };
 }
 

@@ -3,6 +3,7 @@ import { comparisonsText } from '../../captions/exchange.js';
 import { lineWords } from '../../captions/story-lines.js';
 import { unavailabilityTexts } from '../../captions/unavailability.js';
 import { isSettled, timedFrom } from '../../engine/questions.js';
+import { roundOf, roundReached, roundsSoFar } from '../../engine/rounds.js';
 import { isHidden } from '../../session/allowed.js';
 import { isCleared } from '../../stage/narrative.js';
 import { currentReply, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
@@ -113,8 +114,9 @@ export class Column {
     if (this.statusText) return this.statusText;
     if (otherRound && otherRound !== summary.round) return this.#messagesText;
     // The bars go on if a node leaves later, but the count of messages ends with the answer.
-    const latest = Math.ceil(((question.end ?? this.#app.run.shown.now) - summary.start) / summary.round);
-    const round = Math.min(stop.round, latest);
+    const { now } = this.#app.run.shown;
+    const latest = roundOf((question.end ?? now) - summary.start, summary.round);
+    const round = question.state === 'open' ? roundReached(summary, now) : Math.min(stop.round, latest);
     return [words.stage.round(round), this.#previousText || this.#messagesText].filter(Boolean).join(' · ');
   }
 
@@ -155,7 +157,10 @@ export class Column {
     const errorBars = summary?.narrative ? errorBarsOf(summary.narrative, question, shown.now) : [];
     if (errorBars.length > 0 && !isHidden('curve')) return [`errors ${question.id}`, errorBars];
     // The bars outlast later questions about the same update.
-    if (summary?.round && !isHidden('curve')) return [`bars ${summary.start}`, barsOf(summary, shown.now)];
+    if (summary?.round && !isHidden('curve')) {
+      const rounds = roundsSoFar(question, summary, shown.now);
+      return [`bars ${summary.start}`, barsOf({ ...summary, rounds }, shown.now)];
+    }
     const { lines, current } = this.story;
     if (!lines[current] || !tellsOf(question, lines[current])) return ['', []];
     // An outage's earlier steps belong to the line of its cause.

@@ -1,4 +1,5 @@
 /** Sums up the spread of the latest update. */
+import { roundOf } from '../../engine/rounds.js';
 import { pathBetween } from '../../stage/layout/paths.js';
 import { drawArrow } from '../../stage/marks/arrow.js';
 import { words } from '../../words/words.js';
@@ -15,8 +16,7 @@ export function drawPaths(context, scene) {
   for (const [i, parent] of frame.parent.entries()) {
     if (parent === 0 || frame.heard_round[i] === 0) continue;
     const path = pathBetween(layout, parent - 1, i);
-    const label =
-      view.paths === 'plain' ? '' : words.stage.round(Math.ceil((frame.heard_at[i] - written) / frame.interval));
+    const label = view.paths === 'plain' ? '' : words.stage.round(roundOf(frame.heard_at[i] - written, frame.interval));
     drawArrow(context, scene, { path, share: 1, variant: 'news', key: `path ${i}`, label });
   }
 }

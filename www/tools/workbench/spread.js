@@ -1,4 +1,6 @@
 /** A view of how far an update has spread, against the theory, earlier runs and the run being compared. */
+import { roundsOf } from '../../engine/answer-summary.js';
+import { roundOf, roundReached } from '../../engine/rounds.js';
 import { aligned, difference } from '../../session/runs.js';
 import { plotView } from '../../views/plot/index.js';
 import { COLOR } from '../../views/shapes.js';
@@ -56,6 +58,43 @@ function samplesOf(source, series) {
   return { round, knows: [...series.knows.slice(0, past.length), up > 0 ? knows / up : 0] };
 }
 
+/**
+ * Returns the counts of an update's bars as a curve, in whole rounds since the update.
+ * @param {NonNullable<ReturnType<import('../../engine/types.js').WorkerApi['spread']>>} spread
+ * @param {number} now The engine can be ahead of the frame on screen.
+ */
+function samplesSinceUpdate(spread, now) {
+  const { start, round: length } = spread;
+  const counts = spread.counts.filter(({ at }) => at <= now);
+  const present = roundReached({ ...spread, rounds: roundsOf({ ...spread, counts }, length) }, now);
+  /** @type {Map<number, number>} */
+  const shares = new Map();
+  for (const [i, { at, yes, total }] of counts.entries()) {
+    const share = total > 0 ? yes / total : 0;
+    const heldUntil = counts[i + 1] ? roundOf(counts[i + 1].at - start, length) - 1 : present;
+    shares.set(roundOf(at - start, length), share).set(heldUntil, share);
+  }
+  const complete = counts[counts.findLastIndex(({ yes, total }) => yes < total || total === 0) + 1];
+  const answeredIn = complete ? roundOf(complete.at - start, length) : 0;
+  return { round: [...shares.keys()], knows: [...shares.values()], answeredIn };
+}
+
+/**
+ * Returns a run's curve. `length` is that of its rounds, and is missing if they count from the start of the run.
+ * @param {Source} source
+ * @returns {Promise<Omit<Line, 'setup'> & { length?: number }>}
+ */
+async function curveOf(source) {
+  const { client, run } = source;
+  const spread = await client.ask('spread');
+  if (spread?.noun === 'nodes' && spread.start <= run.shown.now && run.shown.updates > 0) {
+    return { ...samplesSinceUpdate(spread, run.shown.now), told: 0, length: spread.round };
+  }
+  const samples = samplesOf(source, await client.ask('series'));
+  const inject = run.acts.find(({ at, verb }) => verb === 'inject' && at <= run.shown.now);
+  return { ...samples, told: inject ? inject.at / run.shown.interval : null };
+}
+
 export class SpreadView {
   #app;
   /** @type {Line | null} */
@@ -86,12 +125,12 @@ export class SpreadView {
     this.#current = null;
   }
 
-  /** @param {Series} series */
-  record(series) {
-    const { run, setup } = this.#app;
-    const inject = run.acts.find(({ at, verb }) => verb === 'inject' && at <= run.shown.now);
-    this.#current = { setup, ...samplesOf(this.#app, series), told: inject ? inject.at / run.shown.interval : null };
-    return this.#current;
+  async record() {
+    const { setup } = this.#app;
+    const line = { setup, ...(await curveOf(this.#app)) };
+    // Another run may have begun meanwhile.
+    if (setup === this.#app.setup) this.#current = line;
+    return line;
   }
 
   /** @param {Source} [source] A replay of the run, when a video is recorded. */
@@ -99,17 +138,23 @@ export class SpreadView {
     const app = this.#app;
     const { beside, run } = app;
     const forecast = await this.#forecast;
-    const whole = this.record(await app.client.ask('series'));
-    const current = source.run === run ? whole : { ...whole, ...samplesOf(source, await source.client.ask('series')) };
+    const whole = await this.record();
+    const current = source.run === run ? whole : { setup: app.setup, ...(await curveOf(source)) };
+    const other = beside && (await curveOf(beside));
+    const { seen, interval } = run.shown;
+    // A finished spread keeps its axis, however long the run goes on.
+    const ends = [whole, other].map((curve) => curve?.answeredIn || (curve?.round.at(-1) ?? 0));
+    ends.push(...this.#earlier.map(({ answeredIn = 0 }) => answeredIn));
+    const scale = interval / (current.length ?? interval);
     this.basis = forecast.sentence;
     const start = app.knob('clock') === 'rounds' ? Math.floor(current.told ?? 0) : (current.told ?? 0);
     return {
       current,
       crashes: tracksCrashes(app),
-      rounds: spanOf(run.shown.seen, run.acts, run.shown.interval) / run.shown.interval,
+      rounds: current.length ? spanOf(Math.max(...ends), [], 1) : spanOf(seen, run.acts, interval) / interval,
       // The theory would give away the answer to an open question.
-      theory: app.held ? NO_FORECAST : { ...forecast, at: Array.from(forecast.at, (round) => round + start) },
-      other: beside && { label: beside.words, ...samplesOf(beside, await beside.client.ask('series')) },
+      theory: app.held ? NO_FORECAST : { ...forecast, at: Array.from(forecast.at, (round) => round * scale + start) },
+      other: beside && other && { label: beside.words, round: aligned(other, current), knows: other.knows },
       earlier: this.#earlier.map((line) => ({
         label: difference(line.setup, app.setup, (knob) => app.usual(knob)) || words.compare.same,
         x: aligned(line, current),
@@ -147,12 +192,14 @@ export class SpreadView {
       y: percentages(current.knows),
       area: true,
     };
+    const { answeredIn } = current;
     /** @type {Plot} */
     const plot = {
       title: crashes ? say.detected : say.informed,
-      x: { label: say.rounds, max: rounds },
+      x: { label: current.length ? words.how.roundsSince : say.rounds, max: rounds },
       y: { label: say.ofLiveNodes, suffix: '%', max: 100 },
       lines: [own, ...others],
+      marks: answeredIn ? [{ x: answeredIn, y: 100, label: words.rounds(answeredIn), shape: 'ring' }] : [],
       bands: [{ x, low: percentages(theory.low).map(Number), high: percentages(theory.high).map(Number) }],
     };
     return plotView.draw(plot, { ...spec, kind: 'plot', plot }, canvas);

@@ -51,6 +51,7 @@ export class Timeline {
     }
     // The page fast-forwards through quiet stretches, whatever the Speed field says.
     const rate = run.playing && run.tempo > 1 ? ` · ${decimal(run.rate, 1, 0)}×` : '';
+    this.#now.dataset.label = words.timeline.runTime;
     this.#now.textContent = seconds(run.clock) + rate;
   }
 
@@ -62,9 +63,11 @@ export class Timeline {
     const labels = marks.map(({ verb, acts: done }) => words.timeline.done(verb, done[0].text.split(' ').slice(1)));
     const widths = labels.map((label) => (label.length * LETTER_EM + GAP_EM) * em);
     const centers = placeLabels(marks.map(({ share }) => share), widths);
+    const clockWidth = (CLOCK_EM + words.timeline.runTime.length * LETTER_EM) * em;
+    const clockAt = Math.min(Math.max(clock / this.span, clockWidth / 2), 1 - clockWidth / 2);
     return marks.map(({ share, verb, acts: done }, i) => {
       const center = centers[i];
-      const isShown = center !== null && Math.abs(center - clock / this.span) > (widths[i] + CLOCK_EM * em) / 2;
+      const isShown = center !== null && Math.abs(center - clockAt) > (widths[i] + clockWidth) / 2;
       return html`<i class="mark ${verb}" style="left: ${100 * share}%" title=${done.map(({ text }) => text).join(', ')}></i>
         ${isShown ? html`<span class="label" style="left: ${100 * center}%">${labels[i]}</span>` : ''}`;
     });
@@ -77,7 +80,7 @@ export class Timeline {
     this.#parts.past.style.scale = `${clock / this.span} 1`;
     this.#parts.seen.style.scale = `${Math.max(clock, shown.seen) / this.span} 1`;
     this.#parts.thumb.style.translate = at;
-    this.#now.style.translate = `clamp(2em, ${at}, 100cqw - 2em)`;
+    this.#now.style.translate = `clamp(50%, ${at}, 100cqw - 50%)`;
   }
 
   /** @param {Branch} branch @param {number} place */

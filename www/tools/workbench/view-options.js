@@ -90,7 +90,8 @@ export class ViewOptions {
   spec(kind, overrides) {
     const choices = { ...this.#choices, ...overrides };
     const fields = VIEW_KINDS[kind].tab?.spec?.(choices) ?? { nodes: choices.nodes ?? choices.selected };
-    return kind === 'chart' && choices.gauge === SPREAD_GAUGE ? { kind: 'spread' } : { kind, ...fields };
+    if (kind !== 'chart') return { kind, ...fields };
+    return choices.gauge === SPREAD_GAUGE ? { kind: 'spread' } : { kind, ...fields, labelsTime: true };
   }
 
   /**

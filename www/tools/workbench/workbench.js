@@ -228,6 +228,7 @@ export class Workbench {
   #events() {
     const say = words.workbench;
     return html`<header><h2>${words.eventList.title}</h2>${this.#link('log', words.log.title)}</header>
+      <p class="hint">${words.eventList.times}</p>
       ${eventList(this.#app, EVENTS)}
       <p class="more">${this.#link('actions', say.allActions)} ${this.#link('costs', say.statistics)}
         ${this.#link('colors', say.colors)} ${this.#app.run.shown.believes ? this.#link('beliefs', say.beliefs) : nothing}</p>`;
@@ -299,7 +300,7 @@ export class Workbench {
     if (!isOpen(this.#app)) return;
     const { client, view, journal } = this.#app;
     this.#series = await client.ask('series');
-    this.#spread.record(this.#series);
+    await this.#spread.record();
     this.#tabs.options.catalog = await client.ask('reports');
     const { selected } = view;
     if (this.#sheet === 'node' && selected) {

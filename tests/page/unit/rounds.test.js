@@ -1,0 +1,62 @@
+// The stopwatch, the bars, Chart and the story count the same rounds.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { currentRound } from '../../../www/engine/rounds.js';
+import { Column } from '../../../www/overlays/events/column.js';
+import { roundsTaken } from '../../../www/stage/question.js';
+import { SpreadView } from '../../../www/tools/workbench/spread.js';
+import { FreePlay } from '../frames/free-play.js';
+import { glue, markupOf, WORKBENCH } from '../views/render.js';
+
+const SECOND = 1e6;
+
+/** Returns the latest round that the page shows at a time, after checking that it is the same everywhere. */
+async function roundAt(page, at) {
+  await page.run.seek(at);
+  await page.tick(0);
+  const { question, run } = page;
+  const column = new Column(page);
+  column.update();
+  const { current } = await new SpreadView(page).load();
+  const bar = column.stops.at(-1);
+  const isOpen = question.state === 'open';
+  const rounds = [
+    roundsTaken(question, run.shown),
+    isOpen ? current.round.at(-1) : current.answeredIn,
+    isOpen ? currentRound(run.shown) : Number(/(\d+) round/.exec(page.lines[0])[1]),
+  ];
+  assert.deepEqual(rounds, Array(3).fill(bar.round), `${JSON.stringify(page.setup)} at ${at}`);
+  assert.equal(current.knows.at(-1), bar.yes / run.shown.nodes);
+  return bar.round;
+}
+
+test('a round has one number, with loss and with a click at any moment of a round', async () => {
+  for (const clock of ['rounds', 'timers']) {
+    for (const [seed, ms] of [0, 1, 250, 999, 3000, 4500, 7830].entries()) {
+      const settings = `nodes 12; seed ${seed + 1}; set clock ${clock}; set loss 60%`;
+      const page = await FreePlay.start(`protocol rumor; ${settings}; at ${ms}ms inject 1 pizza`);
+      const start = 1000 * ms;
+      let round;
+      for (let at = start; page.question?.state !== 'answered'; at += 0.7 * SECOND) {
+        round = await roundAt(page, at);
+        if (page.question.state === 'open') assert.ok(Math.abs(round - (at - start) / SECOND) < 1, 'it never stalls');
+      }
+      // Synchronous rounds happen at each full second.
+      if (clock === 'rounds') assert.equal(round, page.question.end / SECOND - Math.floor(start / SECOND));
+    }
+  }
+});
+
+test('Chart counts from the update, and says so when it cannot', async () => {
+  const file = new URL('../../fixtures/cases/rounds/chart-rounds-differ.gossip', import.meta.url);
+  const page = await FreePlay.start(glue.parse_scenario(readFileSync(file, 'utf8')));
+  const chart = new SpreadView(page);
+  const drawn = async () => markupOf(chart.draw(await chart.load(), {}, WORKBENCH).body);
+  assert.match(await drawn(), /rounds since the run began/);
+  const round = await roundAt(page, 30 * SECOND);
+  assert.match(await drawn(), new RegExp(`rounds since the update.*>${round}\\srounds<`, 's'));
+  await page.run.command('kill 3');
+  assert.equal((await chart.load()).current.answeredIn, round, 'a later crash does not prolong the spread');
+});
