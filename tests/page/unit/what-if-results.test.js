@@ -1,6 +1,7 @@
 // What if's captions say what the engine's runs support, and no run is repeated or left running.
 import '../views/document.js';
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Pool } from '../../../www/engine/pool.js';
 import { controlsOf } from '../../../www/tools/workbench/what-if/controls.js';
@@ -170,7 +171,49 @@ test('a spread is given in rounds only if both runs’ rounds are as long, and t
     [1e6, { round: 0, yes: 1 }, { round: 1, yes: 2 }, 64],
   );
   assert.match(pairOf(findingsOf(measurement, 1e6)[0]).after, /^\d+\srounds$/);
-  assert.match(pairOf(findingsOf(measurement, 2e6)[0]).after, /^[\d.]+\ss$/);
+  const timed = await answer('nodes 64; at 0.5s inject 1', 'fanout', '3');
+  assert.match(pairOf(findingsOf(timed.measurement, 1e6)[0]).after, /^\d+\srounds$/);
+  assert.match(pairOf(findingsOf(timed.measurement, 2e6)[0]).after, /^[\d.]+\ss$/);
+  const slower = new Measurement(glue.with_setting(measurement.setup, 'interval', '2s'), measurement.setup);
+  await slower.run('interval', contextOf());
+  assert.match(pairOf(findingsOf(slower, 2e6)[0]).after, /^[\d.]+\ss$/);
+});
+
+test('in synchronous rounds, the medians are whole and do not depend on the moment of the click', async () => {
+  const file = new URL('../../fixtures/cases/rounds/median-depends-on-click.gossip', import.meta.url);
+  const setup = glue.parse_scenario(readFileSync(file, 'utf8'));
+  for (const change of [null, ['fanout', '2'], ['loss', '30%'], ['nodes', '100']]) {
+    const results = [];
+    for (const at of [0, 0.001, 0.2, 0.5, 0.8, 0.999]) {
+      const run = { ...setup, commands: [`${at}s inject 1 pizza`] };
+      const measurement = change ? new Measurement(glue.with_setting(run, ...change), run) : new Measurement(run, null);
+      await measurement.run(change?.[0] ?? '', contextOf());
+      const [spread] = findingsOf(measurement, 1e6);
+      assert.match(pairOf(spread).after, /^\d+\srounds$/);
+      results.push([pairOf(spread), differenceText(spread)]);
+      assert.deepEqual(results.at(-1), results[0], `${change} at ${at} s`);
+    }
+  }
+});
+
+test('under a send limit, a higher fanout sends the same messages sooner', async () => {
+  const rounds = 'nodes 1000; set clock rounds; at 0.5s inject 1';
+  const { caption, measurement } = await answer(`set stop sends; set k 13; ${rounds}`, 'fanout', '3');
+  // Each of 1,000 nodes sends 13 times.
+  assert.match(caption, /ends sooner.* per second\. The total is the same: 13,000 messages\.$/);
+  const { scope } = measurement.question;
+  const sampleOf = (measures) => glue.measure(measurement.setup, { ...scope, measures }, 1, 1)[0];
+  const sample = sampleOf(scope.measures);
+  sample.results.pop();
+  assert.deepEqual(sample, sampleOf(scope.measures.slice(0, -1)), 'the total changes no other result');
+  assert.doesNotMatch((await answer(RUMOR, 'fanout', '3')).caption, /total/);
+});
+
+test('anti-entropy’s load per node does not grow with the cluster', async () => {
+  const scenario = 'protocol anti-entropy; nodes 10; set mode push; set clock rounds; at 0.5s inject 1';
+  const { asked, comparison } = mainFindings((await answer(scenario, 'nodes', '100')).findings).at(-1);
+  // Each node pushes to one peer per round.
+  assert.deepEqual([asked.id, comparison.before.value, comparison.after.value], ['messages-per-node', 1, 1]);
 });
 
 test('each run’s bars end with its last round, also where one bar has several rounds', () => {

@@ -94,8 +94,8 @@ export const contradictions = (answers) =>
  * @param {Answer[]} answers Of whole controls.
  */
 export function unexplained(answers) {
-  // The load per node is there to show that it can stay constant.
-  const declared = answers.filter(({ asked }) => asked.id !== 'messages-per-node');
+  // The load per node and the total are there to show that they can stay constant.
+  const declared = answers.filter(({ asked }) => !['messages-per-node', 'total-messages'].includes(asked.id));
   const groups = groupBy(declared, ({ control, asked }) => `${control}: ${asked.id}`);
   const isInert = (/** @type {Answer[]} */ group) =>
     !group.some(({ shown }) => isClaim(shown)) && group.some(({ reason }) => !reason);
@@ -114,7 +114,7 @@ export function accuracy(answers) {
   });
   const large = answers.filter(({ asked, reference }) => {
     const [short, long] = medians(reference).sort((a, b) => a - b);
-    const isMeasured = reference.verdict !== 'unknown' && asked.unit === 'seconds';
+    const isMeasured = reference.verdict !== 'unknown' && ['seconds', 'rounds'].includes(asked.unit);
     return isMeasured && short < long && long >= short * (1 + LARGE_DIFFERENCE);
   });
   const overlooked = large.filter(({ shown, reference }) => {

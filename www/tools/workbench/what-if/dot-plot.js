@@ -92,7 +92,8 @@ export function dotPlot(finding, labels, cover) {
   const all = [before, after].flat();
   const end = axisEnd(all);
   const hasValues = all.some(({ value }) => value !== null);
-  const middle = asked.unit === 'nodes' && end % 2 !== 0 ? '' : amountText(end / 2, asked.unit);
+  const omitsMiddle = asked.unit === 'rounds' || (asked.unit === 'nodes' && end % 2 !== 0);
+  const middle = omitsMiddle ? '' : amountText(end / 2, asked.unit);
   const ticks = hasValues ? ['0', middle, amountText(end, asked.unit)] : [];
   const own = after[0] && after[0].kind !== 'none' ? words.whatIf.thisRunIs(resultText(after[0], finding)) : '';
   const difference = labels.before === undefined ? own : differenceText(finding);

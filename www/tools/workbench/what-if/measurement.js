@@ -1,4 +1,6 @@
 /** Runs both sides of a change over the same seeds, in the pool, and has the engine compare them. */
+import { roundOf } from '../../../engine/rounds.js';
+import { usesRounds } from '../../../session/setup.js';
 
 /** @import { Comparison, Question, Sample, Setup } from '../../../engine/types.js' */
 
@@ -27,6 +29,20 @@ function batchesOf(samples, seeds) {
     else batches.push({ index, count: 1 });
   }
   return batches;
+}
+
+/**
+ * Rounds up a median that lies between two rounds. If that hides a difference, the means show it.
+ * @param {Comparison} comparison
+ * @returns {Comparison}
+ */
+function withWholeMedians(comparison) {
+  const [before, after] = [comparison.before, comparison.after].map((median) => ({
+    ...median,
+    value: median.value && Math.ceil(median.value),
+  }));
+  const isHidden = comparison.basis === 'median' && before.value === after.value;
+  return { ...comparison, before, after, basis: isHidden ? 'mean' : comparison.basis };
 }
 
 /** The samples of recent setups, so that the previous value is not run again. */
@@ -84,6 +100,12 @@ export class Measurement {
    */
   previousSpread = null;
   /**
+   * The measure that is counted in synchronous rounds, and their length. In seconds, it would include the wait for the
+   * first round, which depends on the moment of the click.
+   * @type {{ index: number, length: number } | null}
+   */
+  inRounds = null;
+  /**
    * The commands that only the run on stage could take.
    * @type {string[]}
    */
@@ -108,11 +130,22 @@ export class Measurement {
 
   /** The samples so far, with gaps for those to come. The first is of the run on stage. */
   get after() {
-    return this.#sides[0]?.samples.slice(0, this.seeds) ?? [];
+    return this.#samplesOf(0);
   }
 
   get before() {
-    return this.#sides[1]?.samples.slice(0, this.seeds) ?? [];
+    return this.#samplesOf(1);
+  }
+
+  /** @param {number} side */
+  #samplesOf(side) {
+    const samples = this.#sides[side]?.samples.slice(0, this.seeds) ?? [];
+    if (!this.inRounds) return samples;
+    const { index, length } = this.inRounds;
+    /** @type {(result: Sample['results'][number], i: number) => typeof result} */
+    const convert = (result, i) =>
+      i === index && result.value ? { ...result, value: roundOf(Math.round(result.value * 1e6), length) } : result;
+    return samples.map((sample) => ({ ...sample, results: sample.results.map(convert) }));
   }
 
   /** How many seeds have been run on all sides. */
@@ -161,8 +194,13 @@ export class Measurement {
     };
 
     await fill(1);
-    const spread = this.before[0]?.results[question.measures.findIndex(({ id }) => SPREAD_TIMES.includes(id))];
+    const index = question.measures.findIndex(({ id }) => SPREAD_TIMES.includes(id));
+    const spread = this.before[0]?.results[index];
     if (spread) this.previousSpread = await pool.ask(signal, 'spreadByRound', before, spread.at);
+    if (index >= 0 && setups.every(({ knobs }) => usesRounds(knobs))) {
+      const own = await pool.ask(signal, 'spreadByRound', this.setup, this.after[0].results[index].from);
+      if (own && (!spread || own.round === this.previousSpread?.round)) this.inRounds = { index, length: own.round };
+    }
     const events = this.#sides.reduce((sum, { samples }) => sum + samples[0].events, 0);
     const nodes = Math.max(...setups.map((setup) => Number(setup.nodes)));
     const affordable = (/** @type {number} */ wanted) => pool.ask(signal, 'seedCount', events, nodes, wanted);
@@ -173,7 +211,7 @@ export class Measurement {
       const isUndecided = comparisons.some((one) => one.needs_more);
       const more = isUndecided ? await affordable(this.seeds + SEEDS) : this.seeds;
       if (more === this.seeds) {
-        this.comparisons = comparisons;
+        this.comparisons = comparisons.map((one, i) => (i === this.inRounds?.index ? withWholeMedians(one) : one));
         return;
       }
       this.seeds = more;

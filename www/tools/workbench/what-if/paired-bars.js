@@ -1,4 +1,4 @@
-/** How many nodes have the update after each round: the run on stage in blue, and the earlier run in gray. */
+/** How many nodes have the update after each round: the run on stage in blue, beside the earlier run in gray. */
 import { html, nothing } from '../../../vendor/lit-html-3.3.3.js';
 import { count, words } from '../../../words/words.js';
 
@@ -42,11 +42,10 @@ export function pairedBars(runs, labels, total) {
     slot === ends[side] && !(side === 'before' && isCrowded)
       ? html`<span class=${side}>${count(lastRound(runs[side]))}</span>`
       : nothing;
-  /** @type {(side: string, yes: number | undefined, other?: number) => unknown} */
-  const bar = (side, yes, other = 0) =>
-    yes === undefined ? nothing : html`<i class=${side} ?data-lower=${yes < other} style="--share: ${yes / top}"></i>`;
+  /** @type {(side: string, yes: number | undefined) => unknown} */
+  const bar = (side, yes) => (yes === undefined ? nothing : html`<i class=${side} style="--share: ${yes / top}"></i>`);
   const items = slots.map(
-    ({ before, after }, slot) => html`<div>${bar('before', before, after)}${bar('after', after, before)}
+    ({ before, after }, slot) => html`<div>${bar('before', before)}${bar('after', after)}
       ${tick('before', slot)}${tick('after', slot)}</div>`,
   );
   const legend = html`<span class="before">${labels.before}</span>

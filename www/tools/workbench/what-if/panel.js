@@ -1,5 +1,5 @@
 /** The panel beside the stage: what a change gains and what it costs, over many seeds. */
-import { spreadOf } from '../../../engine/rounds.js';
+import { roundsSoFar, spreadOf } from '../../../engine/rounds.js';
 import { isHidden } from '../../../session/allowed.js';
 import { byId, el } from '../../../ui/dom.js';
 import { button, keepFocus } from '../../../ui/ui.js';
@@ -99,7 +99,9 @@ export class Panel {
   #summary(measurement, field) {
     const { shown } = this.#app.run;
     const spread = spreadOf(shown);
-    const runs = { before: measurement.previousSpread?.rounds ?? [], after: spread?.rounds ?? [] };
+    const question = shown.questions?.questions.find(({ kind }) => kind === 'update');
+    const after = spread ? roundsSoFar(question, spread, shown.now) : [];
+    const runs = { before: measurement.previousSpread?.rounds ?? [], after };
     const hasBars = runs.before.length + runs.after.length > 0 && !isHidden('curve');
     const state = { hasChange: measurement.previous !== null, isRevealed: this.#experiment.isRevealed };
     return html`${hasBars ? pairedBars(runs, this.#labels(field, MAX_LEGEND_LENGTH), shown.nodes) : nothing}

@@ -1,5 +1,5 @@
 /** The worker's side of What if. The engine decides what to measure, when a run is over, and what the runs support. */
-import { roundsOf } from '../../../engine/answer-summary.js';
+import { readSpread, roundsOf } from '../../../engine/answer-summary.js';
 import { findWithEvidence } from '../find-failure/evidence.js';
 
 /** @import { Glue, Sample, Scope, Setup } from '../../../engine/types.js' */
@@ -21,9 +21,8 @@ export const whatIfRequests = (glue) => ({
 function spreadByRound(engine, untilUs) {
   try {
     engine.advance(untilUs, Infinity);
-    const question = engine.questions().questions.find(({ kind }) => kind === 'update');
-    const record = question && engine.answer_record(question.id, question.revision, true);
-    return record?.round ? { round: record.round, rounds: roundsOf(record, record.round) } : null;
+    const record = readSpread(engine);
+    return record ? { round: record.round, rounds: roundsOf(record, record.round) } : null;
   } finally {
     engine.free();
   }

@@ -1,7 +1,7 @@
 /** What if's first view: the main gain and the main cost as pairs of numbers that the back row can read. */
 import { html, nothing } from '../../../vendor/lit-html-3.3.3.js';
 import { words } from '../../../words/words.js';
-import { differenceText, isAbsent, isSymptom, measureWords, pairOf, restsOn } from './wording.js';
+import { differenceText, isAbsent, isSameTotal, isSymptom, measureWords, pairOf, restsOn } from './wording.js';
 
 /** @import { Compared, Finding } from './wording.js' */
 
@@ -27,6 +27,15 @@ const byImportance = (findings) => [
  * @param {Finding[]} findings
  */
 const isAboutScale = (findings) => findings.some(({ asked }) => asked.id === 'messages-per-node');
+
+/**
+ * A spread's total is always shown, because its rate alone would overstate the cost.
+ * @param {Finding[]} shown
+ * @param {Finding[]} findings
+ */
+const withTotal = (shown, findings) => [
+  ...new Set([...shown, ...findings.filter(({ asked }) => asked.id === 'total-messages')]),
+];
 
 /**
  * Returns the measures to show without regard to their results.
@@ -57,7 +66,7 @@ export function mainFindings(findings) {
  */
 function verdictText(finding) {
   const { comparison } = finding;
-  if (!comparison || finding.before.length === 0 || isAbsent(finding)) return '';
+  if (!comparison || finding.before.length === 0 || isAbsent(finding) || isSameTotal(finding)) return '';
   const hasValues = comparison.before.kind === 'value' && comparison.after.kind === 'value';
   // Medians can hide that more runs finish, and a pair of unequal medians would claim a difference.
   const isMisleading = comparison.verdict === 'same' || restsOn(comparison, 'finished');
@@ -87,7 +96,7 @@ function resultOf(finding, { hasChange, isRevealed }) {
  */
 export function pairList(findings, state) {
   // Which measures have changed would give the result away.
-  const shown = state.isRevealed ? mainFindings(findings) : usualFindings(findings);
+  const shown = withTotal(state.isRevealed ? mainFindings(findings) : usualFindings(findings), findings);
   const rows = shown.map(
     (finding) => html`<div data-measure=${finding.asked.id}>
       <dt>${measureWords(finding.asked).label}</dt><dd>${resultOf(finding, state)}</dd></div>`,

@@ -1,5 +1,6 @@
 /** What the caption and the panel say about a change. They claim only what the engine's test supports. */
 import { readAct } from '../../../engine/acts.js';
+import { roundOf } from '../../../engine/rounds.js';
 import { bytes, count, decimal, percent, words } from '../../../words/words.js';
 import { readable } from '../values.js';
 import { valueLabel } from './controls.js';
@@ -7,10 +8,11 @@ import { SPREAD_TIMES } from './measurement.js';
 
 /** @import { Field } from '../settings.js' */
 /** @import { Asked, Comparison, Measured } from '../../../engine/types.js' */
+/** @typedef {Asked['unit'] | 'rounds'} Unit */
 /**
  * One measure, with all of its runs.
  * @typedef {object} Finding
- * @property {Asked} asked
+ * @property {Omit<Asked, 'unit'> & { unit: Unit }} asked
  * @property {number} horizon How long an outcome was waited for, in microseconds.
  * @property {Measured[]} before
  * @property {Measured[]} after
@@ -75,11 +77,11 @@ function shareText(share) {
 }
 
 /**
- * Times are in seconds, because a change of the interval or the protocol changes the length of a round.
  * @param {number} value
- * @param {Asked['unit']} unit
+ * @param {Unit} unit
  */
 export function amountText(value, unit) {
+  if (unit === 'rounds') return words.rounds(value);
   if (unit === 'share') return shareText(value);
   if (unit === 'bytes-per-second') return bytes(value);
   if (unit !== 'seconds') return figure(value);
@@ -105,9 +107,10 @@ export function decisiveFigures({ comparison, asked: { unit } }) {
  * Returns a spread's medians in rounds, as its bars count them, unless that would hide the difference between them.
  * @param {Finding} finding
  */
-function medianRounds({ comparison, round }) {
-  if (!comparison || !round || restsOn(comparison, 'mean')) return undefined;
-  const roundsOf = (/** @type {Measured} */ { value }) => Math.ceil(Math.round((value ?? NaN) * 1e6) / round);
+function medianRounds({ asked, comparison, round = NaN }) {
+  if (!comparison || restsOn(comparison, 'mean')) return undefined;
+  const roundsOf = (/** @type {Measured} */ { value }) =>
+    asked.unit === 'rounds' ? (value ?? NaN) : roundOf(Math.round((value ?? NaN) * 1e6), round);
   const [before, after] = [roundsOf(comparison.before), roundsOf(comparison.after)];
   const hidesDifference = before === after && comparison.before.value !== comparison.after.value;
   return Number.isNaN(before + after) || hidesDifference ? undefined : { before, after };
@@ -136,7 +139,7 @@ export function pairOf(finding) {
 /**
  * Three significant digits.
  * @param {number} value
- * @param {Asked['unit']} unit
+ * @param {Unit} unit
  */
 function preciseText(value, unit) {
   const digits = (/** @type {number} */ amount) => (amount >= 100 ? 0 : digitsFor(amount) + 1);
@@ -228,8 +231,8 @@ export function differenceText({ asked, comparison }) {
   const [before, after] = restsOn(comparison, 'mean') ? comparison.means : medians;
   // The medians can be equal, or no numbers, although the runs differ.
   const hasSize = isMore ? after > before : after < before;
-  if (asked.unit === 'seconds') {
-    return (isMore ? say.later : say.sooner)(hasSize ? amountText(Math.abs(after - before), 'seconds') : '');
+  if (asked.unit === 'seconds' || asked.unit === 'rounds') {
+    return (isMore ? say.later : say.sooner)(hasSize ? amountText(Math.abs(after - before), asked.unit) : '');
   }
   const hasRatio = hasSize && before > 0 && after > 0 && asked.unit !== 'share';
   if (hasRatio && after / before >= MIN_FACTOR) return say.times(figure(after / before));
@@ -320,7 +323,7 @@ function claimOf(finding) {
   const { kind } = comparison.after;
   const say = words.whatIf;
   const measure = measureWords(asked);
-  // The load per node has only figures, because “more” would sound the same for 10% as for ten times.
+  // The load per node and the total have only figures, because “more” would sound the same for 10% as for 10×.
   if (!('more' in measure)) return [];
   const direction = { more: 1, less: -1, same: 0, unknown: 0 }[comparison.verdict];
   const isEndless = kind === 'never' || kind === 'not-within';
@@ -360,6 +363,17 @@ export function isSymptom({ asked, comparison }, findings) {
 }
 
 /**
+ * Whether a measure is the total of a spread's messages, and the change has left its median exactly as it was.
+ * @param {Finding} finding
+ */
+export const isSameTotal = ({ asked, comparison }) =>
+  asked.id === 'total-messages' &&
+  comparison?.verdict === 'same' &&
+  !comparison.is_unclear &&
+  comparison.after.value !== null &&
+  comparison.before.value === comparison.after.value;
+
+/**
  * Returns the caption for a change: every difference, and at least two measures.
  * @param {string} setting
  * @param {Compared[]} findings
@@ -372,10 +386,12 @@ export function captionOf(setting, findings, missing = null) {
   const showsOtherCost = missing === 'cost' && findings.some(({ comparison }) => comparison.verdict === 'more');
   const caveats = [missing ? say.cannotShow[showsOtherCost ? 'mainCost' : missing] : '', ...omitted.map(reasonText)];
   if (first.after.length === 1 && first.comparison.after.kind !== 'none') {
-    const figures = findings.map((finding) => {
-      const { after: now = '', beforeAlone: was = '' } = pairOf(finding) ?? {};
-      return say.figure(measureWords(finding.asked).label, now, was);
-    });
+    const figures = findings
+      .filter(({ asked }) => asked.id !== 'total-messages')
+      .map((finding) => {
+        const { after: now = '', beforeAlone: was = '' } = pairOf(finding) ?? {};
+        return say.figure(measureWords(finding.asked).label, now, was);
+      });
     return [say.singleRun(setting), ...figures, caveats.find(Boolean) ?? ''].join(' ').trim();
   }
   const isExplained = (/** @type {Finding} */ finding) => isAbsent(finding) && reasonText(finding) !== '';
@@ -404,7 +420,8 @@ export function captionOf(setting, findings, missing = null) {
   const symptoms = findings
     .filter((finding) => finding.comparison.verdict === 'less' && isSymptom(finding, findings))
     .map(({ asked }) => (asked.id === 'detection-time' ? say.onlySeemsFaster : say.onlyDiesOut));
-  const remarks = [skippedText(first), ...caveats, ...symptoms, ...reasons.map(reasonText)];
+  const totals = findings.filter(isSameTotal).map(({ comparison }) => say.sameTotal(comparison.after.value ?? 0));
+  const remarks = [skippedText(first), ...caveats, ...symptoms, ...totals, ...reasons.map(reasonText)];
   const why = [...new Set(remarks)].filter(Boolean);
   return [sentence, ...why.slice(0, claims.length > 0 ? 1 : 2)].join(' ');
 }
@@ -414,11 +431,11 @@ export function captionOf(setting, findings, missing = null) {
  * @param {number | null} [round] The length of a round of the bars on stage, if there are any.
  * @returns {Finding[]}
  */
-export function findingsOf({ question, before, after, comparisons, skipped, previousSpread }, round) {
+export function findingsOf({ question, before, after, comparisons, skipped, previousSpread, inRounds }, round) {
   if (!question) return [];
   const sharedRound = round && round === previousSpread?.round ? round : undefined;
   return question.measures.map((asked, i) => ({
-    asked,
+    asked: i === inRounds?.index ? { ...asked, unit: 'rounds' } : asked,
     horizon: question.scope.horizon,
     before: before.map(({ results }) => results[i]),
     after: after.map(({ results }) => results[i]),
