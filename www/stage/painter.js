@@ -12,6 +12,7 @@ import { nameBoxesOf } from './marks/node-names.js';
 import { drawRuleLine, ruleLineIn } from './marks/stop-rule.js';
 import { drawStopwatch, stopwatchIn } from './marks/stopwatch.js';
 import { measure } from './marks/text.js';
+import { missingColoring } from './missing.js';
 import { questionOf, showsQuestions } from './question.js';
 import { rivalIn, withRival } from './race.js';
 import { possibleTags, questionTag, tagOf, withService } from './roles.js';
@@ -146,7 +147,9 @@ export class Painter {
       groups,
       clock,
       letters: layout.letters,
-      coloring: withRival(this.#repertoire.coloringOf(frame, view, groups), rival, run.tables),
+      coloring: view.missing
+        ? missingColoring(view.missing, run.tables)
+        : withRival(this.#repertoire.coloringOf(frame, view, groups), rival, run.tables),
       chosen: new Set(view.chosen),
       tags: layout.tagWidth ? tagsOf(frame, groups, view) : [],
       attached: attachmentsOf({ view, frame, clock, layout, question }),

@@ -30,6 +30,8 @@ const PATIENCE_MS = 300;
 const FILE = 'my_node.py';
 /** How long the replay of a message storm takes on screen. */
 const STORM_REPLAY_US = 10_000_000;
+/** Showing a failure's key reads every node's state in each frame, which is too slow in a larger cluster. */
+const MAX_NODES_WITH_KEY = 100;
 
 export class Desk {
   #app;
@@ -48,6 +50,13 @@ export class Desk {
   #challenge = null;
   /** @type {Verdict[]} */
   #verdicts = [];
+  /**
+   * The program whose seeds the tests use. It outlasts edits, so that only a change in behavior changes a score.
+   * @type {string | null}
+   */
+  #seedsOf = null;
+  /** Whether the verdicts are those of the second pass, with the program's own seeds. */
+  #isConfirmation = false;
   #problem = '';
   /** Says where the link went, until the next edit. */
   #note = '';
@@ -75,6 +84,7 @@ export class Desk {
     isReproducible: () => this.#app.setup.program !== this.#editor.text && !this.#hasUserActions,
     leave: () => {
       this.#show(false);
+      this.#app.view.missing = null;
       this.stepper.close();
       this.#trials.stop();
     },
@@ -166,6 +176,7 @@ export class Desk {
     const own = this.#drafts.current(challenge.name);
     this.#challenge = challenge;
     this.#isFromLink = program !== undefined && program !== own;
+    this.#seedsOf = this.#isFromLink ? null : this.#drafts.seedsOf(challenge.name);
     browserStorage.set('challenge', challenge.name);
     this.#app.session.start(this.#activity, signal);
     if (!holdsProgram(location.hash)) this.#app.session.writeAddress();
@@ -205,6 +216,7 @@ export class Desk {
     if (!this.#challenge || !this.isOpen) return;
     const text = this.#drafts.current(this.#challenge.name);
     if (text === null || text === this.#base || this.#isFromLink) return this.#paint();
+    this.#seedsOf = this.#drafts.seedsOf(this.#challenge.name);
     this.#display(text);
     this.#updateAddressSoon();
   }
@@ -237,6 +249,7 @@ export class Desk {
   #keep(text) {
     if (!this.#challenge) return;
     this.#drafts.save(this.#challenge.name, text, this.#base);
+    if (this.#isFromLink) this.#drafts.saveSeeds(this.#challenge.name, this.#seedsOf);
     this.#base = text;
     this.#isFromLink = false;
     this.#updateAddressSoon();
@@ -276,28 +289,49 @@ export class Desk {
     this.#foot.querySelector('[role=alert]')?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** Rows are run from the top, up to the first that fails. */
+  /** Tests the program, and confirms a pass with its own seeds, which `gossip-lab grade` uses. */
   async run() {
     if (this.#trials.busy) {
       this.#trials.stop();
       return this.#paint();
     }
-    if (!this.#challenge) return;
+    const [challenge, { text }] = [this.#challenge, this.#editor];
+    if (!challenge) return;
+    const seedsOf = this.#seedsOf ?? text;
+    this.#isConfirmation = false;
+    let hasPassed = await this.#test(challenge, seedsOf);
+    if (hasPassed && seedsOf !== text && !challenge.has_fixed_seed) {
+      this.#isConfirmation = true;
+      hasPassed = await this.#test(challenge, text);
+    }
+    this.#paint();
+    const failed = this.#verdicts.find(({ scenario }) => scenario);
+    this.#right.querySelector('.failed, .solved')?.scrollIntoView({ block: 'nearest' });
+    if (failed) await this.#replay(failed, false);
+    else if (hasPassed) await this.#demonstrate();
+  }
+
+  /**
+   * Runs the rows from the top, up to the first that fails, and returns whether all have passed.
+   * @param {Challenge} challenge
+   * @param {string} seedsOf The program whose seeds to use. Later edits keep them if they find a failure.
+   */
+  #test(challenge, seedsOf) {
     [this.#verdicts, this.#problem] = [[], ''];
-    const done = this.#trials.run(this.#challenge, this.#editor.text, (verdict) => {
+    const onVerdict = (/** @type {Verdict} */ verdict) => {
       this.#verdicts.push(verdict);
-      if (verdict.says) this.#editor.mark(verdict.error_line ?? 0);
+      if (verdict.says) {
+        this.#editor.mark(verdict.error_line ?? 0);
+        this.#seedsOf = seedsOf;
+        if (!this.#isFromLink) this.#drafts.saveSeeds(challenge.name, seedsOf);
+      }
       this.#paint();
       this.#revealResult();
       return verdict.passed === verdict.of;
-    });
+    };
+    const done = this.#trials.run(challenge, this.#editor.text, onVerdict, undefined, seedsOf);
     this.#paint();
-    await done.catch((error) => this.#wrong(error.message));
-    this.#paint();
-    const failed = this.#verdicts.find(({ scenario }) => scenario);
-    if (failed) this.#right.querySelector('.failed')?.scrollIntoView({ block: 'nearest' });
-    if (failed) await this.#replay(failed, false);
-    else if (this.#verdicts.length === this.#challenge.rows.length) await this.#demonstrate();
+    return done.catch((error) => this.#wrong(error.message));
   }
 
   /** Scrolls the list of tests, but not the page, to the latest result. */
@@ -307,10 +341,11 @@ export class Desk {
   }
 
   /** The failing run, from shortly before what went wrong. @param {Verdict} verdict @param {boolean} plays */
-  async #replay({ scenario = '', at = 0, node = 0, onset }, plays) {
+  async #replay({ scenario = '', at = 0, node = 0, onset, missing }, plays) {
     const setup = await this.#app.client.ask('parse', scenario);
     if (!(await this.#stage(setup))) return;
-    const { session } = this.#app;
+    const { session, view } = this.#app;
+    if (Number(setup.nodes) <= MAX_NODES_WITH_KEY) view.missing = missing;
     session.pause();
     const { speed } = this.#app.run;
     const [from, to] = onset === null ? [Math.max(0, at - BEFORE_US * speed), at + AFTER_US * speed] : [onset, at];
@@ -331,7 +366,8 @@ export class Desk {
   async #stepThroughFailure(verdict) {
     const setup = await this.#app.client.ask('parse', verdict.scenario ?? '');
     if (!verdict.call || !(await this.#stage(setup))) return;
-    const { run } = this.#app;
+    const { run, view } = this.#app;
+    if (Number(setup.nodes) <= MAX_NODES_WITH_KEY) view.missing = verdict.missing;
     const tested = run.history.commands.join();
     const note = this.#challenge ? sizeNote(this.#challenge, verdict) : '';
     // After a command of the user's, the explanation is no longer about the run on screen.
@@ -407,6 +443,7 @@ export class Desk {
       <p role="alert" class="error">${this.#problem}</p>`, this.#foot);
     const replay = (/** @type {Verdict} */ verdict) => this.#replay(verdict, true);
     const step = (/** @type {Verdict} */ verdict) => this.#stepThroughFailure(verdict);
-    render(results(this.#challenge, this.#verdicts, this.#trials.busy, { replay, step }), this.#right);
+    const state = { isRunning: this.#trials.busy, isConfirmation: this.#isConfirmation };
+    render(results(this.#challenge, this.#verdicts, state, { replay, step }), this.#right);
   }
 }

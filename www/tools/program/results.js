@@ -35,10 +35,10 @@ function dots(verdict) {
 /**
  * @param {Challenge} challenge
  * @param {Verdict[]} verdicts Those of the tests that have finished.
- * @param {boolean} isRunning
+ * @param {{ isRunning: boolean, isConfirmation: boolean }} state
  * @param {Record<'replay' | 'step', (verdict: Verdict) => void>} open Ways to look at a failure.
  */
-export function results(challenge, verdicts, isRunning, { replay, step }) {
+export function results(challenge, verdicts, { isRunning, isConfirmation }, { replay, step }) {
   const { rows, file } = challenge;
   const text = words.program;
   const items = rows.map(({ label, points }, index) => {
@@ -48,6 +48,7 @@ export function results(challenge, verdicts, isRunning, { replay, step }) {
     const pending = isRunning && index === verdicts.length ? text.next : '';
     const failure = (/** @type {Verdict} */ failed) => html`<p>${explanation(failed)}
         <small>${sizeNote(challenge, failed)}</small></p>
+      ${isConfirmation ? html`<p class="unconfirmed">${text.unconfirmed}</p>` : nothing}
       <div class="ways">
         <button type="button" class="button" @click=${() => step(failed)}>${words.stepper.openFailure}</button>
         <button type="button" class="button" @click=${() => replay(failed)}>${text.replay}</button></div>`;
@@ -61,5 +62,8 @@ export function results(challenge, verdicts, isRunning, { replay, step }) {
   });
   const last = verdicts.at(-1);
   const status = last ? text.verdict(last.label, text.score(last.passed, last.of), explanation(last)) : nothing;
-  return html`<ol tabindex="0" aria-label=${text.tests}>${items}</ol><p class="unseen" role="status">${status}</p>`;
+  const isSolved = !isRunning && verdicts.length === rows.length && !last?.says;
+  const summary = isSolved ? text.solved : isRunning && isConfirmation ? text.confirming : '';
+  return html`${summary ? html`<p class="summary ${isSolved ? 'solved' : ''}">${summary}</p>` : nothing}
+    <ol tabindex="0" aria-label=${text.tests}>${items}</ol><p class="unseen" role="status">${summary || status}</p>`;
 }

@@ -10,6 +10,7 @@ import { namesInStatement, tokenize } from './tokens.js';
  * @property {Call | null} call
  * @property {number} node The node that is followed.
  * @property {number} nodes
+ * @property {boolean} isStageEarlier Whether the stage shows the moment before the call.
  * @property {{ title: string, detail: string }} heading
  * @property {(move: import('./stepper.js').Move) => void} move
  * @property {(node: number) => void} select
@@ -126,6 +127,7 @@ export function stepperPanels(panels) {
       <header>${heading.title ? html`<h2>${heading.title}</h2>` : nothing}<span class="call">${where}</span>
         ${heading.detail ? html`<p>${heading.detail}</p>` : nothing}</header>
       ${call ? listing(call) : nothing}</div>
+    <p class="stage-note">${panels.edit && panels.isStageEarlier ? text.beforeCall : nothing}</p>
     <div class="values" tabindex="0" role="group" aria-label=${text.variables(node)}>
       ${call ? values(call) : nothing}</div>
     <div class="controls">${controls(panels)}</div>`;

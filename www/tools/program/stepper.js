@@ -206,6 +206,7 @@ export class Stepper {
       call: this.#call,
       node: this.#node,
       nodes: app.run.shown.nodes,
+      isStageEarlier: this.#call !== null && app.run.shown.now < this.#call.at,
       heading: this.#origin?.heading() ?? { title: '', detail: '' },
       move: (move) => app.press('stepProgram', move),
       select: (node) => {

@@ -28,8 +28,10 @@ export class Trials {
    * @param {Challenge} challenge @param {string} program
    * @param {(verdict: Verdict) => boolean} came  Gets each verdict, in the order of the rows; whether the next one is wanted.
    * @param {number} [seed]  Gives every program the same faults, like `--seed`.
+   * @param {string} [seedsOf]  Without any seed, the program whose faults to use.
+   * @returns {Promise<boolean>} Whether it got through all rows without being stopped.
    */
-  async run({ name, rows, file }, program, came, seed) {
+  async run({ name, rows, file }, program, came, seed, seedsOf) {
     this.stop();
     const running = new AbortController();
     const { signal } = running;
@@ -40,13 +42,14 @@ export class Trials {
     const work = async () => {
       while (next < rows.length) {
         const row = next++;
-        const verdict = await this.#pool.ask(signal, 'grade', program, name, rows[row].name, RUNS, seed, file);
+        const verdict = await this.#pool.ask(signal, 'grade', program, name, rows[row].name, RUNS, seed, file, seedsOf);
         verdicts[row] = { ...verdict, label: rows[row].label };
         while (!signal.aborted && verdicts[told]) if (!came(verdicts[told++])) this.stop();
       }
     };
     try {
       await Promise.all(Array.from({ length: PARALLEL_ROWS }, work)).catch(ignoreAbort);
+      return !signal.aborted;
     } finally {
       if (this.#running === running) this.stop();
     }
