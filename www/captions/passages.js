@@ -59,15 +59,15 @@ function rulePassages(app, question, { steps, round }) {
  * @param {Narrative} narrative
  * @returns {Passage[]}
  */
-function waitPassages({ waiting }, { steps, round }) {
+function waitPassages(question, { steps, round }) {
   const [last, end] = steps.slice(-2);
   // A cut link's question stays open for good, and its last step is its result.
-  if (waiting === 'false-alarm') return [];
+  if (question.waiting === 'false-alarm') return [];
   // A committed plan explains the wait for the new node's part of the ring.
   if (end.id === 'committed') return [];
   if (end.id !== 'settled') return [{ id: 'wait', from: end.at + MAX_CAPTION_AGE_US, text: '' }];
   if (round || last.id === 'replied' || end.at - last.at < LONG_WAIT_US) return [];
-  return [{ id: 'wait', from: last.at + NEWS_US, text: '' }];
+  return [{ id: 'wait', from: last.at + NEWS_US, text: words.question.kinds[question.kind].asks(question) }];
 }
 
 /**

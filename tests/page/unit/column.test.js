@@ -161,7 +161,7 @@ test('the status line counts a Consul write only among the servers', () => {
 
 test('Topology breaks the links that cross a partition', async () => {
   const { engine, app } = screenAt('rumor; nodes 4; at 0s isolate 1', 1);
-  const client = { ask: (_, query) => engine.graph(query) };
+  const client = { ask: (name, query) => engine[name](query) };
   const { edges } = await topologyView.load({ client, run: app.run }, {});
   const broken = edges.filter(({ style }) => style === 'broken').map(({ from, to }) => `${from}-${to}`);
   assert.deepEqual(broken, ['1-2', '1-3', '1-4']);

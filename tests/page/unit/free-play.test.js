@@ -113,7 +113,7 @@ test('a chain that ends in a verdict gives the reason, under every failure detec
     const reasons = Object.values(words.sequence.reasons);
     const expected = [1, 2, 4, 5, 6].flatMap((node) => reasons.map((reason) => reason(node, 3, 8)));
     assert.ok(
-      expected.some((reason) => description.endsWith(reason)),
+      expected.some((reason) => description.endsWith(`${reason} ${words.sequence.sinceCrash(3)}`)),
       `${protocol}: ${description}`,
     );
     assert.equal(reveal, height);

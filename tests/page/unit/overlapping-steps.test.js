@@ -112,7 +112,7 @@ test('a step is no longer the caption after a handover, or during a long wait', 
   assert.match(page.caption, /declares node 2 dead/);
   page.view.handedOverAt = 8e6;
   assert.match(page.caption, /^You killed node 2/);
-  assert.match((await at(20, scenario)).page.caption, /^You killed node 2/);
+  assert.equal((await at(20, scenario)).page.caption, 'When does everyone know?');
 });
 
 test('a step’s caption ends even if no answer is in sight', async () => {

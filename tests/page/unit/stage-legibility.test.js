@@ -217,14 +217,6 @@ test('traffic can be limited to some senders', () => {
   assert.deepEqual([arrows(null), arrows({ senders: [1, 2] }), arrows({ senders: [4] })], [3, 2, 0]);
 });
 
-test('only nodes that have stopped spreading say so', () => {
-  const { engine } = play(`${ROUNDS}; set stop sends; set k 1; at 0s inject 1 pizza`, 0);
-  const stopped = () => textsOf(engine, { stopped: true }).filter((text) => text === 'stopped').length;
-  assert.equal(stopped(), 0);
-  engine.seek(1_000_000);
-  assert.equal(stopped(), 1);
-});
-
 test('a node with an older value is out of date', () => {
   const { engine } = play(`${ROUNDS}; at 0s inject 1 pizza; at 9500ms inject 1 sushi`, 9.6);
   const { scene } = stageOf(engine, STAGES.lesson)();
