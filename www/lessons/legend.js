@@ -1,5 +1,5 @@
 /** The line under the stage: what the marks on screen mean and, if the step asks for it, the round. */
-import { roundOf } from '../engine/rounds.js';
+import { currentRound, roundOf } from '../engine/rounds.js';
 import { legendOf } from '../stage/legend.js';
 import { swatch } from '../stage/swatch.js';
 import { html, nothing } from '../vendor/lit-html-3.3.3.js';
@@ -13,7 +13,7 @@ import { writtenAt } from './reading.js';
 export function legend({ run, stage }, track) {
   const frame = run.shown;
   const entries = stage.scene ? legendOf(stage.scene) : [];
-  const round = () => roundOf(frame.now - writtenAt(frame), frame.interval);
+  const round = () => currentRound(frame) ?? roundOf(frame.now - writtenAt(frame), frame.interval);
   return html`<ul class="lesson-legend" aria-label=${words.lesson.legend}>
     ${track.view.rounds && frame.updates > 0 ? html`<li class="round">${words.lesson.round(round())}</li>` : nothing}
     ${entries.map(({ label, shapes }) => html`<li>${swatch(shapes)}${label}</li>`)}</ul>`;

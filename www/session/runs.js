@@ -3,8 +3,8 @@ import { words } from '../words/words.js';
 
 /** @import { Setup } from '../engine/types.js' */
 /**
- * `told` is the round of the inject, and `answeredIn` the one since which every live node has its update.
- * @typedef {{ setup: Setup, round: number[], knows: (number | null)[], told: number | null, answeredIn?: number }} Line
+ * `told` is the round of the inject, and `answeredIn` the one in which its update reached every live node. `length` is that of a round.
+ * @typedef {{ setup: Setup, round: number[], knows: (number | null)[], told: number | null, answeredIn?: number, length?: number }} Line
  */
 
 const PARTS = Object.freeze(['protocol', 'nodes', 'topology', 'seed']);
@@ -34,7 +34,9 @@ export function difference(then, now, usual) {
  * Moved sideways until both runs were told something in the same round: only then can their shapes be compared.
  * @param {Omit<Line, 'setup'>} line @param {Line} to
  */
-export function aligned({ round, told }, to) {
+export function aligned({ round, told, length }, to) {
   const shift = told === null || to.told === null ? 0 : to.told - told;
-  return round.map((at) => at + shift);
+  // A run with longer rounds must not seem to finish sooner.
+  const scale = length && to.length ? length / to.length : 1;
+  return round.map((at) => at * scale + shift);
 }

@@ -107,8 +107,10 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     if setting == "nodes" && has_rate && !has_load && (!is_spread || impacts.iter().any(is_load)) {
         measures.push(asked(Measure::MessagesPerNode, Role::Cost));
     }
-    // Under a stop rule, a higher rate may only mean that the same messages are sent sooner.
-    if setting == "fanout" && has_rate && is_spread && before.has_stop_rule() && after.has_stop_rule() {
+    // Under a stop rule, a higher rate may only mean that the same messages are sent sooner. Another update, or
+    // the wait for a later command, would add messages that are no part of the spread.
+    let has_total = |model: &Model| model.has_stop_rule() && model.times_of(Action::Inject) == [model.commanded().1];
+    if setting == "fanout" && has_rate && is_spread && has_total(before) && has_total(after) {
         measures.push(asked(Measure::TotalMessages, Role::Cost));
     }
     let overlaps = |model: &Model| model.is_sloppy && model.clients.is_some_and(|clients| clients.quorums_overlap);

@@ -60,3 +60,11 @@ test('Chart counts from the update, and says so when it cannot', async () => {
   await page.run.command('kill 3');
   assert.equal((await chart.load()).current.answeredIn, round, 'a later crash does not prolong the spread');
 });
+
+test('a late restart does not move Chart’s mark away from the story’s rounds', async () => {
+  const page = await FreePlay.start('protocol rumor; nodes 12; at 1s kill 3; at 2s inject 1; at 30s restart 3');
+  await page.run.seek(60 * SECOND);
+  const { current, rounds } = await new SpreadView(page).load();
+  assert.equal(current.answeredIn, Number(/(\d+) round/.exec(page.lines[1])[1]));
+  assert.ok(rounds > 28, 'the axis includes the restart');
+});

@@ -207,6 +207,10 @@ test('under a send limit, a higher fanout sends the same messages sooner', async
   sample.results.pop();
   assert.deepEqual(sample, sampleOf(scope.measures.slice(0, -1)), 'the total changes no other result');
   assert.doesNotMatch((await answer(RUMOR, 'fanout', '3')).caption, /total/);
+  for (const later of ['at 3s inject 2', 'at 60s kill 3']) {
+    const mixed = await answer(`nodes 40; set stop sends; set k 8; at 0.5s inject 1; ${later}`, 'fanout', '3');
+    assert.ok(!mixed.measurement.question.scope.measures.includes('total-messages'), later);
+  }
 });
 
 test('anti-entropy’s load per node does not grow with the cluster', async () => {

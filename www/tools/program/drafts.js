@@ -46,7 +46,8 @@ export class Drafts {
    * @param {string | null} program
    */
   saveSeeds(challenge, program) {
-    if (program !== null) this.#storage.set(SEEDS + challenge, program);
+    if (program === null) this.#storage.remove(SEEDS + challenge);
+    else this.#storage.set(SEEDS + challenge, program);
   }
 
   /**

@@ -42,6 +42,10 @@ export default (app) => {
       if (app.protocol.name === 'program') editor.loadInBackground(app);
       editor.value?.stepper.reset();
     },
+    /** A failed test's key would hide what the user's own command does. */
+    async command() {
+      app.view.missing = null;
+    },
     headline: () => editor.value?.stepper.caption ?? '',
     key: (event) => editor.value?.stepper.key(event) ?? false,
     paint() {

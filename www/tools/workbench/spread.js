@@ -74,15 +74,18 @@ function samplesSinceUpdate(spread, now) {
     const heldUntil = counts[i + 1] ? roundOf(counts[i + 1].at - start, length) - 1 : present;
     shares.set(roundOf(at - start, length), share).set(heldUntil, share);
   }
-  const complete = counts[counts.findLastIndex(({ yes, total }) => yes < total || total === 0) + 1];
+  // As in the story, neither a later restart nor the death of the last unaware node ends the spread.
+  const first = counts.findIndex(({ yes, total }) => yes === total);
+  const complete = counts[first]?.yes > counts[first - 1]?.yes && counts[first];
   const answeredIn = complete ? roundOf(complete.at - start, length) : 0;
-  return { round: [...shares.keys()], knows: [...shares.values()], answeredIn };
+  const changedIn = roundOf((counts.at(-1)?.at ?? start) - start, length);
+  return { round: [...shares.keys()], knows: [...shares.values()], answeredIn, changedIn };
 }
 
 /**
  * Returns a run's curve. `length` is that of its rounds, and is missing if they count from the start of the run.
  * @param {Source} source
- * @returns {Promise<Omit<Line, 'setup'> & { length?: number }>}
+ * @returns {Promise<Omit<Line, 'setup'> & { changedIn?: number }>}
  */
 async function curveOf(source) {
   const { client, run } = source;
@@ -143,7 +146,7 @@ export class SpreadView {
     const other = beside && (await curveOf(beside));
     const { seen, interval } = run.shown;
     // A finished spread keeps its axis, however long the run goes on.
-    const ends = [whole, other].map((curve) => curve?.answeredIn || (curve?.round.at(-1) ?? 0));
+    const ends = [whole, other].map((curve) => (curve?.answeredIn && curve.changedIn) || (curve?.round.at(-1) ?? 0));
     ends.push(...this.#earlier.map(({ answeredIn = 0 }) => answeredIn));
     const scale = interval / (current.length ?? interval);
     this.basis = forecast.sentence;
