@@ -65,7 +65,7 @@ test('a hand on the line goes to any moment that was seen; acting in the past ke
   await drag(0.3, 1);
   await expect.poll(async () => Number(await line(page).getAttribute('aria-valuemax')) - (await now(page))).toBe(0);
   await drag(0.3, 0);
-  await expect(status(page)).toContainText(words.status.round(0, [words.status.nothing]));
+  await expect(status(page)).toContainText(words.status.runRound(0, [words.status.nothing]));
   await node(page, 2).click({ delay: 120 });
   const other = page.getByRole('group', { name: words.timeline.futures }).getByRole('button', { name: patternOf(words.timeline.future(ANY, ANY, 'inject 1, kill 3')) });
   await other.click({ delay: 120 });
