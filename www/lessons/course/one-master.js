@@ -168,7 +168,7 @@ export default {
   ],
   casts: { gossip: GOSSIP, ...SIZED },
   plots: {
-    load: plotOf(busiest, { label: 'received', log: true, min: 1, max: 30_000 }),
+    load: plotOf(busiest, { label: 'received', log: true, min: 1, max: 30_000, ticks: [1, 100, 10_000] }),
     time: plotOf(secondsToAll, { label: 'seconds', max: 15 }),
   },
   facts: ({ central10000: central, gossip10000: gossip }) => ({
