@@ -176,7 +176,8 @@ fn a_rumor_listing_omits_what_its_settings_rule_out() {
         views(&mut follow(&*run, 1), &*run).swap_remove(0).lines.into_iter().map(|line| line.text).collect::<String>()
     };
     let endless = text("set stop never; set mode push-pull") + &text("set stop never; set mode push");
-    assert!(!endless.contains("spreading") && !endless.contains("reconcile"), "{endless}");
+    // Without a stop rule, no line turns spreading on or off.
+    assert!(!endless.contains("spreading =") && !endless.contains("reconcile"), "{endless}");
     assert!(text("set stop coin; set k 2").contains("random() < 1/2"));
     assert!(!text("set stop coin; set k 1").contains("random()"));
 }
