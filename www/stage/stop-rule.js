@@ -13,14 +13,17 @@ const DOT_SHARE = 0.39;
 const MIN_DOT_RADIUS_PX = 2;
 
 /**
- * Returns the state of the rumor, if the stage shows it. A replay of who heard first shows another moment.
- * @param {{ frame: Scene['frame'], view: Pick<Scene['view'], 'showsStopRule' | 'since' | 'at'> }} scene
+ * Returns whether the stage has a line for the stop rule. A lesson's step has one only for a send limit.
+ * @param {Pick<Scene, 'frame' | 'view'>} scene
  */
-export function rumorIn({ frame: { rumor }, view }) {
-  // A step has its dots in a handout too. It states any other stop rule itself.
-  const isShown = view.showsStopRule || (view.since !== null && rumor?.send_limit);
-  return (isShown && view.at === null && rumor) || null;
-}
+export const hasStopRule = ({ frame: { rumor }, view }) =>
+  Boolean(rumor && (view.showsStopRule || (view.since !== null && rumor.send_limit)));
+
+/**
+ * Returns the state of the rumor, if the stage shows it. A replay of who heard first shows another moment.
+ * @param {Pick<Scene, 'frame' | 'view'>} scene
+ */
+export const rumorIn = (scene) => (hasStopRule(scene) && scene.view.at === null && scene.frame.rumor) || null;
 
 /**
  * Returns the number and size of a node's dots, in pixels, or null if they would not be legible.

@@ -1,7 +1,7 @@
 /** Where all nodes stand now. The map is made anew when the window, the zones or what an arrangement goes by have changed; between two arrangements nodes glide. */
 import { showsQuestions } from '../question.js';
 import { eased } from '../scene.js';
-import { rumorIn } from '../stop-rule.js';
+import { hasStopRule } from '../stop-rule.js';
 import { QUEUE_BAR } from '../visual-language.js';
 import { withTags } from './boxes.js';
 import { withCountRoom } from './count-room.js';
@@ -88,7 +88,7 @@ export class NodeMap {
     const { places, upright, headline } = view;
     const number = view.number || headline !== null;
     const asks = showsQuestions(view);
-    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues), hasRule: Boolean(rumorIn({ frame: shown, view: { ...view, at: null } })) };
+    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues), hasRule: hasStopRule({ frame: shown, view }) };
     const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
     const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
