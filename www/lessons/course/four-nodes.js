@@ -62,7 +62,7 @@ export default {
       'node’s state. Versions come from one counter in the simulator, as if a single client numbered its writes; ' +
       'a paused node’s write gets its number on resuming. Nodes share no such counter, so independent writers ' +
       'need a merge rule.',
-    next: 'Press Inject and wait for 4 of 4, five times. What are the fewest rounds, and the most?',
+    next: 'Inject five updates, waiting for 4 of 4 each time. How much does the number of rounds vary?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 42810; set mode push; set clock rounds',
   steps: [
