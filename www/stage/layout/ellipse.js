@@ -60,8 +60,11 @@ export function placeOnEllipse(layout, { width, height, tagWidth = 0 }) {
   const offset = count % 2 === 0 ? 0.5 : 0.75;
   for (let i = 0; i < count; i += 1) {
     const wanted = ((i + offset) / count) * points[SAMPLES].distance;
-    const { x, y } = points.find(({ distance }) => distance >= wanted) ?? points[0];
-    [layout.x[i], layout.y[i]] = [middle.x + x, middle.y + y];
+    const next = points.findIndex(({ distance }) => distance >= wanted);
+    const [from, to] = [points[next - 1], points[next]];
+    const share = (wanted - from.distance) / (to.distance - from.distance);
+    layout.x[i] = middle.x + from.x + share * (to.x - from.x);
+    layout.y[i] = middle.y + from.y + share * (to.y - from.y);
   }
   Object.assign(layout, { radius, track: axesFor(radius), isEllipse: true });
 }
