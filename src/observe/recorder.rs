@@ -151,6 +151,11 @@ impl Recorder {
         self.flights.iter().filter(move |flight| flight.arrives >= since)
     }
 
+    /// Returns the undelivered message with this number.
+    pub(crate) fn pending_flight(&self, number: u32) -> Option<&Flight> {
+        self.flights.pending(number)
+    }
+
     /// Returns which TCP attempt `flight` represents. It must come from [`flights`](Self::flights).
     pub fn attempt(&self, flight: &Flight) -> Attempt {
         self.flights.attempt(flight)

@@ -7,7 +7,9 @@ use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, ReplyKind, Service,
     TradeOff, Version, common,
 };
-use crate::report::{Direction, ExchangeStep, LookupResult, Origin, Services, Status, StopRule, Unavailability};
+use crate::report::{
+    Direction, ExchangeStep, JoinPlan, LookupResult, Mechanisms, Origin, Services, Status, StopRule, Unavailability,
+};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -123,6 +125,16 @@ pub trait Reporter<P: Protocol> {
     /// Describes a message of an anti-entropy exchange, and compares it with the state of a `receiver` that has not
     /// handled it yet. Returns `None` for other messages. A timer starts each exchange, and each reply continues it.
     fn exchange_step(&self, message: &P::Message, receiver: Option<&P::Node>) -> Option<ExchangeStep> {
+        None
+    }
+
+    /// Returns the mechanisms whose rules the page may state.
+    fn mechanisms(&self) -> Mechanisms {
+        Mechanisms::default()
+    }
+
+    /// Returns what the ring of `node` says about the join of `joiner`, if a claimant must commit each join.
+    fn join_plan(&self, node: &P::Node, joiner: NodeId) -> Option<JoinPlan> {
         None
     }
 

@@ -20,8 +20,8 @@ use crate::report::{
     Caption, Card, Clocks, Detector, Estimate, ExchangeStep, Fact, LookupResult, Merkle, Placement, Progress, Services,
 };
 use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Reading,
-    ReplyKind, Row, Service, StopRule, TradeOff, Unavailability, Version,
+    ClientRequest, Clients, CommandPhase, Holding, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave,
+    Quorums, Reading, ReplyKind, Row, Service, StopRule, TradeOff, Unavailability, Version,
 };
 use crate::settings::Settings;
 use crate::time::Duration;

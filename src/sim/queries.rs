@@ -112,6 +112,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.machines.as_ref().map_or(Duration::ZERO, |machines| machines.link_wait(node, self.now))
     }
 
+    /// Returns each undelivered message, after the observer's ID for it and its sender.
+    pub(crate) fn undelivered_messages(&self) -> impl Iterator<Item = (u32, NodeId, &P::Message)> {
+        self.messages.iter().map(|(_, in_flight)| (in_flight.flight, in_flight.from, &in_flight.message))
+    }
+
     /// Returns the results that undelivered replies to service lookups carry.
     pub(crate) fn lookup_replies(&self) -> Vec<crate::report::LookupResult> {
         let reporter = self.protocol.reporter();

@@ -28,6 +28,8 @@ pub struct NamedUpdate {
     pub version: u32,
     /// The update's injected text, or else A, B, C … in the order of writing.
     pub name: String,
+    /// Whether the update deletes something.
+    pub is_removal: bool,
 }
 
 /// A row of a node's state table, with the name of its update.
@@ -319,7 +321,12 @@ fn is_news(world: &dyn World, flight: &Flight, update: Option<Update>) -> bool {
 }
 
 fn named(world: &dyn World, update: Update) -> NamedUpdate {
-    NamedUpdate { origin: update.subject, version: update.version, name: world.update_name(update) }
+    NamedUpdate {
+        origin: update.subject,
+        version: update.version,
+        name: world.update_name(update),
+        is_removal: world.is_deletion(update),
+    }
 }
 
 fn event_id(line: &Line) -> EventId {

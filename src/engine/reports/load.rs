@@ -1,14 +1,17 @@
 //! The load on a central server, and the queues of limited links. Times are in microseconds.
 
 use super::world::World;
-use super::{Reports, earlier};
+use super::{Reports, earlier, micros};
 use crate::observe::{Fate, Flight};
-use crate::protocol::NodeId;
+use crate::protocol::{Belief, NodeId, Shape};
 use crate::time::{Duration, Instant};
 use serde::Serialize;
+use std::cmp::Reverse;
 
 /// A larger cluster is drawn as dots, which have no room for a queue each.
 const MAX_NODES_WITH_WAITS: u32 = 120;
+/// The sample packet changes only this often, unless it lands earlier, so that its label can be read.
+const SAMPLE_MICROS: u64 = 4_000_000;
 
 /// Where a cluster's traffic piles up at this moment.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -44,6 +47,27 @@ pub struct LinkQueues {
     pub longest: f64,
     /// How long a healthy node waits for the ack of a probe, if nodes probe.
     pub probe_deadline: Option<f64>,
+    /// A large gossip packet that takes longer than that deadline. `None` above 120 nodes.
+    pub sample: Option<GossipPacket>,
+}
+
+/// A gossip packet in flight, and the membership updates in it.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct GossipPacket {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub kind: u8,
+    pub sent: f64,
+    pub arrives: f64,
+    /// The most common status among the updates.
+    pub claim: Belief,
+    /// The first member that has this status.
+    pub subject: NodeId,
+    /// The number of other updates, of any status.
+    pub more: usize,
 }
 
 impl Reports<'_> {
@@ -78,7 +102,43 @@ fn queues(world: &dyn World) -> LinkQueues {
         waits: listed.map(|node| micros(world.link_wait(node))).collect(),
         longest: micros(longest_wait(world)),
         probe_deadline: world.probe_deadline().map(micros),
+        sample: sample_packet(world),
     }
+}
+
+fn sample_packet(world: &dyn World) -> Option<GossipPacket> {
+    let deadline = world.probe_deadline().filter(|_| world.settings().nodes <= MAX_NODES_WITH_WAITS)?;
+    let (kinds, recorder, now) = (world.kinds(), world.recorder(), world.now());
+    let is_late_gossip = |flight: &&Flight| {
+        let is_on_its_way = flight.fate == Fate::Arrives && flight.arrives > now;
+        is_on_its_way && flight.arrives > flight.sent + deadline && kinds[usize::from(flight.kind)].shape == Shape::Push
+    };
+    let period = |at: Instant| at.micros() / SAMPLE_MICROS;
+    let numbers = world.undelivered_flights().into_iter();
+    let late = numbers.filter_map(|number| Some((number, recorder.pending_flight(number).filter(is_late_gossip)?)));
+    let (number, flight) = late.max_by_key(|(number, flight)| {
+        // A packet sent during this period ranks by its age, so that it cannot displace one that is being read.
+        let size = (period(flight.sent) < period(now)).then_some(flight.bytes);
+        // On a circle of nodes, only a long arrow has room for a label.
+        let (gap, nodes) = (flight.from.number().abs_diff(flight.to.number()), world.settings().nodes);
+        let is_far = gap.min(nodes - gap) >= nodes / 4;
+        (is_far, period(flight.arrives) > period(now), size, Reverse(*number))
+    })?;
+    let rows = world.flight_contents(number)?.rows;
+    let updates = Vec::from_iter(rows.iter().filter_map(|row| Some((row.node, row.belief?))));
+    let count = |claim: Belief| updates.iter().filter(|(_, other)| *other == claim).count();
+    let &(subject, claim) = updates.iter().min_by_key(|(_, claim)| Reverse(count(*claim)))?;
+    let &Flight { from, to, kind, sent, arrives, .. } = flight;
+    Some(GossipPacket {
+        from,
+        to,
+        kind,
+        sent: micros(sent),
+        arrives: micros(arrives),
+        claim,
+        subject,
+        more: updates.len() - 1,
+    })
 }
 
 fn request_rate(world: &dyn World, hub: NodeId) -> Option<f64> {

@@ -29,11 +29,13 @@ pub use cards::NodeCard;
 pub use contents::{MessageCard, Outcome};
 pub use details::{EventId, FrameUpdates, LogDetails, MindDetails, NamedKnown, NamedUpdate, NodeDetails};
 pub use estimates::Estimates;
-pub use exchanges::{ComparisonResult, ExchangeMessage, ExchangeOutcome, ExchangeView, Held, StateComparison};
+pub use exchanges::{
+    ComparisonResult, ExchangeMessage, ExchangeOutcome, ExchangeView, Held, StateComparison, WriteStamp,
+};
 pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
 pub use latest_round::RoundMessage;
-pub use load::{HubLoad, LinkQueues, Load};
+pub use load::{GossipPacket, HubLoad, LinkQueues, Load};
 pub use progress::{NodeProgress, RunningTimer};
 pub use spreading::Spreading;
 

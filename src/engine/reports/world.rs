@@ -14,7 +14,9 @@ use crate::observe::tracer::Tracer;
 use crate::protocol::{Alarm, Deed, MessageKind, Needs, NodeId, Note, Update, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Services, Unavailability};
-use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind, StopRule};
+use crate::report::{
+    CommandPhase, Direction, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave, ReplyKind, StopRule,
+};
 use crate::sim;
 use crate::sim::command::dropping::Target;
 use crate::sim::command::{Selection, Timed};
@@ -113,6 +115,10 @@ pub(crate) trait World: Cluster {
     /// Returns whether any undelivered message satisfies `counts(sender, receiver, carries_update)`, even one that
     /// waits in a TCP connection or an inbox.
     fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool;
+    /// Returns the numbers that the recorder has given to the undelivered messages.
+    fn undelivered_flights(&self) -> Vec<u32>;
+    /// Returns the contents of the undelivered message with this number.
+    fn flight_contents(&self, flight: u32) -> Option<Card>;
     /// Returns whether a TCP stream still holds this particular message.
     fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool;
 
@@ -135,6 +141,7 @@ pub(crate) trait World: Cluster {
     fn is_reactive(&self) -> bool;
     /// Returns whether a node that lacks an update when spreading stops will never get it.
     fn is_silence_final(&self) -> bool;
+    fn mechanisms(&self) -> Mechanisms;
     fn stop_rule(&self) -> Option<StopRule>;
     /// Returns how many times a node has sent each update that it holds, if the stop rule counts sends.
     fn send_counts(&self, node: NodeId) -> Vec<(Update, u32)>;
@@ -164,6 +171,7 @@ pub(crate) trait World: Cluster {
     fn contact_of(&self, node: NodeId) -> Option<NodeId>;
     /// Returns whether the ring that `node` holds includes `member`, if nodes learn of a join by gossiping their rings.
     fn ring_includes(&self, node: NodeId, member: NodeId) -> Option<bool>;
+    fn join_plan(&self, node: NodeId, joiner: NodeId) -> Option<JoinPlan>;
     /// Returns whether `node` still considers `member` to be joining, if that keeps other nodes from joining.
     fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool;
     /// Returns the member from which a joining node has requested data without success.
@@ -243,6 +251,11 @@ impl dyn World + '_ {
     /// Returns an update's name, or its writer and version if nobody wrote it during the run.
     pub fn update_name(&self, update: Update) -> String {
         self.short_name(update).unwrap_or_else(|| format!("{}:{}", update.subject, update.version))
+    }
+
+    /// Returns whether an update deletes something. A counter's removal is only a decrement.
+    pub fn is_deletion(&self, update: Update) -> bool {
+        self.is_removal(update) && self.settings().text("merge").as_deref() != Some("counter")
     }
 
     /// Returns whether a node is neither down nor paused.

@@ -15,8 +15,8 @@ use crate::report::Measure::{FailedRequests, Messages, OutOfDateTime};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Merkle, Placement, Progress,
-    Quorums, Reading, Reason, ReplyKind, Row, Schedule, TradeOff, Version, Victims, Wait, common,
+    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Mechanisms, Merkle, Placement,
+    Progress, Quorums, Reading, Reason, ReplyKind, Row, Schedule, TradeOff, Version, Victims, Wait, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -122,6 +122,10 @@ impl Reporter<Self> for Cassandra {
 
     fn missing_source(&self, node: &Node) -> Option<NodeId> {
         node.storage.missing_source.filter(|source| node.storage.sources.contains(source))
+    }
+
+    fn mechanisms(&self) -> Mechanisms {
+        Mechanisms { seeds: Some(self.config.seeds().collect()), ..Mechanisms::default() }
     }
 
     fn detector(&self) -> Option<Detector> {

@@ -11,8 +11,8 @@ use crate::report::Measure::{Messages, OutageTime};
 use crate::report::Trend::{Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Caption, Card, Clocks, Detector, Fact, Impact, Item, Leadership, LookupResult, Progress, Reason, ReplyKind,
-    Row, Schedule, Service, Services, TradeOff, Victims, common,
+    Cap, Caption, Card, Clocks, Detector, Fact, Impact, Item, Leadership, LookupResult, Mechanisms, Progress, Reason,
+    ReplyKind, Row, Schedule, Service, Services, TradeOff, Victims, common,
 };
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -126,6 +126,11 @@ impl Reporter<Self> for Consul {
         let Some(peer) = self.local(Pool::Lan, me, peer) else { return true };
         let datacenter = self.centres.of(me);
         self.lans[datacenter].dials(self.centres.local(me), &node.lan, &commons.lans[datacenter], peer)
+    }
+
+    fn mechanisms(&self) -> Mechanisms {
+        // The largest pool has the highest limit.
+        self.lans.iter().map(|lan| lan.mechanisms()).max_by_key(|one| one.retransmit_limit).unwrap_or_default()
     }
 
     fn probe_deadline(&self) -> Option<Duration> {

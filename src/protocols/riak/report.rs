@@ -15,7 +15,7 @@ use crate::kit::versioned;
 use crate::kit::views::Views;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
-use crate::report::{Cap, CommandPhase, Impact, Measure, PendingLeave, ReplyKind, Trend, Victims};
+use crate::report::{Cap, CommandPhase, Impact, JoinPlan, Measure, PendingLeave, ReplyKind, Trend, Victims};
 use crate::report::{
     Card, ClientRequest, Clients, Clocks, Fact, Holding, Intent, Item, Merkle, Placement, Progress, Quorums, Row,
     Schedule, Section, TradeOff, Version, common, short_hash,
@@ -181,6 +181,24 @@ impl Reporter<Self> for Riak {
 
     fn ring_includes(&self, node: &Node, member: NodeId) -> Option<bool> {
         Some(node.ring.all().contains(&member))
+    }
+
+    fn join_plan(&self, node: &Node, joiner: NodeId) -> Option<JoinPlan> {
+        use ring::Status::{Exiting, Joining, Leaving, Valid};
+        let ring = &node.ring;
+        let members = ring.with(|status| matches!(status, Leaving | Exiting | Valid));
+        let required = members.iter().filter(|member| **member != joiner).count() as u32;
+        let confirmed = match ring.status(joiner) {
+            Joining => required - ring.waits_for().len() as u32,
+            Valid => required,
+            _ => 0,
+        };
+        let mut owners = ring.owners();
+        for transfer in &ring.transfers {
+            owners[transfer.partition] = transfer.to;
+        }
+        let share = owners.iter().filter(|owner| **owner == joiner).count() as f64 / owners.len() as f64;
+        Some(JoinPlan { claimant: ring.claimant, required, confirmed, share })
     }
 
     fn transfer_blockers(&self, node: &Node) -> Vec<NodeId> {

@@ -3,6 +3,7 @@
 use super::{Message, Node, RumorOf, Stop, listing};
 use crate::kit::cards;
 use crate::kit::content::Payload;
+use crate::kit::repair;
 use crate::kit::table::Keys;
 use crate::kit::writes;
 use crate::protocol::{NodeId, Reporter, Update};
@@ -10,7 +11,8 @@ use crate::report::Measure::{Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Caption, Card, Direction, ExchangeStep, Fact, Impact, Item, Merkle, Row, Section, StopRule, TradeOff, common,
+    Cap, Caption, Card, Direction, ExchangeStep, Fact, Impact, Item, Mechanisms, Merkle, Row, Section, StopRule,
+    TradeOff, common,
 };
 use crate::settings::Settings;
 
@@ -59,6 +61,16 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
             Fact::number("stop-counter", &label, row.mark.count).about(row.update.subject)
         });
         value.into_iter().chain(counters).chain(self.send_facts(node)).collect()
+    }
+
+    fn mechanisms(&self) -> Mechanisms {
+        // Under a connection limit, peers refuse requests, and a node may then ask others.
+        let pulls = self.mode != repair::Direction::Push && self.limit == 0;
+        Mechanisms {
+            pull_fanout: pulls.then_some(self.fanout),
+            is_push_pull: self.mode == repair::Direction::PushPull,
+            ..Mechanisms::default()
+        }
     }
 
     fn stop_rule(&self) -> Option<StopRule> {

@@ -5,10 +5,9 @@ use super::packets::Above;
 use super::{Commons, Node, Packet, Serf};
 use crate::protocol::{NodeId, Reporter};
 use crate::protocols::swim::listing;
-use crate::report::Measure::{DetectionTime, FalseAlarms};
-use crate::report::Trend::{Falls, Rises};
+use crate::protocols::swim::report::DETECTOR;
 use crate::report::listing::Listing;
-use crate::report::{Card, Clocks, Detector, Fact, Impact, Progress, Reason, Row, Schedule, TradeOff, common};
+use crate::report::{Card, Clocks, Detector, Fact, Mechanisms, Progress, Row, TradeOff, common};
 use crate::settings::Settings;
 use crate::time::Duration;
 
@@ -21,11 +20,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::ROLLING_LATENCY,
     common::CAPACITY,
     common::PROFILE,
-    TradeOff::new(
-        "detector",
-        &[Impact::gain(DetectionTime, Rises).unless(Reason::TimersDominate), Impact::cost(FalseAlarms, Falls)],
-    )
-    .under(Schedule::LossCrash),
+    DETECTOR,
     common::SPREAD_NODES,
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,
@@ -64,6 +59,10 @@ impl Reporter<Self> for Serf {
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
         self.swim.liveness_counter(me, &node.member, &commons.standings, member)
+    }
+
+    fn mechanisms(&self) -> Mechanisms {
+        self.swim.mechanisms()
     }
 
     fn probe_deadline(&self) -> Option<Duration> {

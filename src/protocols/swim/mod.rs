@@ -52,7 +52,7 @@ mod membership;
 mod message;
 mod portable;
 mod probe;
-mod report;
+pub(super) mod report;
 mod standing;
 mod sync;
 mod wire;
@@ -185,7 +185,7 @@ impl Protocol for Swim {
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "indirect", "suspicion", "profile", "capacity"];
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "indirect", "detector", "profile", "capacity"];
     const ROLLING_RESTART: Option<RollingRestart> =
         Some(RollingRestart::with_storm(&[("capacity", "8000"), ("contacts", "1")]));
     const TOPOLOGY: TopologyUse = TopologyUse::Refused;

@@ -3,16 +3,23 @@
 use super::message::Body;
 use super::standing::State;
 use super::{Message, Node, Standing, Swim, listing};
+use crate::kit::broadcast_queue::retransmit_limit;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::Measure::{DetectionTime, FalseAlarms, Messages};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Card, Clocks, Count, Detector, Fact, Impact, Progress, Reason, Row, Schedule, TradeOff, Wait, common,
+    Card, Clocks, Count, Detector, Fact, Impact, Mechanisms, Progress, Reason, Row, Schedule, TradeOff, Wait, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
+
+pub(crate) const DETECTOR: TradeOff = TradeOff::new(
+    "detector",
+    &[Impact::gain(DetectionTime, Rises).unless(Reason::TimersDominate), Impact::cost(FalseAlarms, Falls)],
+)
+.under(Schedule::LossCrash);
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_NODES,
@@ -23,6 +30,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::ROLLING_LATENCY,
     common::CAPACITY,
     common::PROFILE,
+    DETECTOR,
     TradeOff::new("suspicion", common::TIMEOUT).under(Schedule::LossCrash),
     TradeOff::new(
         "indirect",
@@ -86,6 +94,15 @@ impl Reporter<Self> for Swim {
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
         Some(("incarnation", if member == me { node.incarnation } else { commons.get(me, member).incarnation() }))
+    }
+
+    fn mechanisms(&self) -> Mechanisms {
+        let config = &self.config;
+        Mechanisms {
+            retransmit_limit: Some(retransmit_limit(config.retransmit_mult, config.nodes)),
+            has_confirmations: config.terms.wait(0, config.nodes) > self.suspicion_timeout(),
+            ..Mechanisms::default()
+        }
     }
 
     fn probe_deadline(&self) -> Option<Duration> {

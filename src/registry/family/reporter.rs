@@ -85,6 +85,14 @@ macro_rules! forward_reporter {
                 }
             }
 
+            fn mechanisms(&self) -> Mechanisms {
+                match self { $(Self::$name(one) => one.reporter().mechanisms(),)* }
+            }
+
+            fn join_plan(&self, node: &Node, joiner: NodeId) -> Option<JoinPlan> {
+                match self { $(Self::$name(one) => one.reporter().join_plan(own!(Node::$name, node), joiner),)* }
+            }
+
             fn stop_rule(&self) -> Option<StopRule> {
                 match self { $(Self::$name(one) => one.reporter().stop_rule(),)* }
             }

@@ -64,6 +64,7 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("swim", "nodes=20", "+detection-time +messages", SIZE),
     ("swim", "loss=70%", "+believed-dead", SILENCE),
     ("swim", "suspicion=false", "-detection-time +false-alarms", SUSPICION),
+    ("swim", "detector=plain", "-detection-time +false-alarms", SUSPICION),
     ("swim", "indirect=false", "+false-alarms -messages", INDIRECT),
     ("swim", "capacity=8000", "+false-deaths +bytes", QUEUES),
     ("swim", "profile=wan", "+detection-time -believed-dead -messages", PROFILES),

@@ -3,7 +3,7 @@
 use crate::engine::reports::cards::{finish, update_of};
 use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Update};
-use crate::report::{Card, Comparison, ExchangeContent, ExchangeStep, short_hash};
+use crate::report::{Card, Causality, Comparison, ExchangeContent, ExchangeStep, Row, short_hash};
 use crate::time::Instant;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -24,8 +24,43 @@ pub struct StateComparison {
     pub more: usize,
     /// For a counter, each writer with its count at the sender and at the receiver.
     pub counts: Vec<(NodeId, [i32; 2])>,
-    /// If `sender` and `receiver` are the value that all nodes share, their versions. A node without it has 0.
+    /// The two versions, if the nodes compared the one value that all nodes share. A node without it has 0.
     pub versions: Option<[u32; 2]>,
+    /// If the last writer wins, the write that the sender holds, and the one that the receiver holds.
+    pub stamps: [Option<WriteStamp>; 2],
+    /// The index in `stamps` of the write that wins. `None` if they are equal.
+    pub winner: Option<usize>,
+    /// Whether each node has a sibling that the other has not seen, so that the merge keeps both.
+    pub is_conflict: bool,
+}
+
+impl StateComparison {
+    fn new([sender, receiver]: [Held; 2], result: ComparisonResult) -> Self {
+        Self {
+            sender,
+            receiver,
+            result,
+            more: 0,
+            counts: Vec::new(),
+            versions: None,
+            stamps: [None; 2],
+            winner: None,
+            is_conflict: false,
+        }
+    }
+}
+
+/// What orders the writes to a last-writer-wins register, from the first criterion to the last.
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct WriteStamp {
+    /// The time on the writer's clock, in microseconds.
+    pub at: f64,
+    /// The writer.
+    pub node: NodeId,
+    /// The number of the write among the writer's own.
+    pub version: u32,
 }
 
 /// What one of the two nodes in a comparison holds.
@@ -75,8 +110,7 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
         Comparison::Entries { differences, is_complete, merged } => (differences, *is_complete, merged),
         Comparison::Roots(roots) => {
             let result = if roots[0] == roots[1] { ComparisonResult::Same } else { ComparisonResult::Differs };
-            let [sender, receiver] = roots.map(|root| Held::Hash(short_hash(root)));
-            return Some(StateComparison { sender, receiver, result, more: 0, counts: Vec::new(), versions: None });
+            return Some(StateComparison::new(roots.map(|root| Held::Hash(short_hash(root))), result));
         }
     };
     let chosen = differences.iter().max_by_key(|difference| {
@@ -84,39 +118,44 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
         (difference.is_repairable, newer.and_then(|update| written_at(world, update)))
     });
     let Some(chosen) = chosen else {
-        let result = ComparisonResult::Same;
-        return is_complete.then_some(StateComparison {
-            sender: Held::Nothing,
-            receiver: Held::Nothing,
-            result,
-            more: 0,
-            counts: Vec::new(),
-            versions: None,
-        });
+        return is_complete.then(|| StateComparison::new([Held::Nothing, Held::Nothing], ComparisonResult::Same));
     };
     if let Some(cards) = merged {
-        let [sender, receiver] = cards.each_ref().map(|card| merged_value(world, card));
+        let stamps = cards.each_ref().map(stamp_of);
         return Some(StateComparison {
-            sender,
-            receiver,
-            result: ComparisonResult::Merges,
-            more: 0,
             counts: counts(world, cards),
-            versions: None,
+            stamps,
+            winner: (stamps[0] != stamps[1]).then(|| usize::from(stamps[1] > stamps[0])),
+            is_conflict: has_unseen_sibling(&cards[0], &cards[1]) && has_unseen_sibling(&cards[1], &cards[0]),
+            ..StateComparison::new(cards.each_ref().map(|card| merged_value(world, card)), ComparisonResult::Merges)
         });
     }
     let updates = [chosen.sender, chosen.receiver];
     let is_shared = updates.iter().flatten().all(|update| update.subject == NodeId::NOBODY);
     let shows_values = step.content != ExchangeContent::Versions;
     let versions = (is_shared && shows_values).then(|| updates.map(|update| update.map_or(0, |held| held.version)));
-    let [sender, receiver] = updates.map(|update| match update {
+    let held = updates.map(|update| match update {
         None => Held::Nothing,
         Some(update) if !shows_values => Held::Version(update.version),
         Some(update) => Held::Value(world.update_name(update)),
     });
     let is_sender_newer = chosen.sender > chosen.receiver;
     let result = if is_sender_newer { ComparisonResult::SenderNewer } else { ComparisonResult::ReceiverNewer };
-    Some(StateComparison { sender, receiver, result, more: differences.len() - 1, counts: Vec::new(), versions })
+    Some(StateComparison { more: differences.len() - 1, versions, ..StateComparison::new(held, result) })
+}
+
+fn stamp_of(card: &Card) -> Option<WriteStamp> {
+    let row = |id| card.rows.iter().find(|row| row.id == id);
+    let Causality::Timestamp(at) = row("timestamp")?.causality else { return None };
+    let write = row("value")?.items.first()?.write?;
+    Some(WriteStamp { at: at as f64, node: write.subject, version: write.version })
+}
+
+/// Returns whether `own` has a sibling that `other` neither holds nor has replaced.
+fn has_unseen_sibling(own: &Card, other: &Card) -> bool {
+    let dot = |row: &Row| if let Causality::Dotted { dot, .. } = row.causality { Some(dot) } else { None };
+    let is_seen = |row: &Row| other.rows.iter().any(|theirs| dot(theirs) == dot(row) || theirs.supersedes(row));
+    own.rows.iter().any(|row| dot(row).is_some() && !is_seen(row))
 }
 
 fn merged_value(world: &dyn World, card: &Card) -> Held {

@@ -181,6 +181,7 @@ fn message(world: &dyn World, event: &Event, step: &ExchangeStep) -> Option<Exch
         ended_at: None,
         content: step.content,
         update: latest.map(|update| world.update_name(*update)),
+        is_removal: latest.is_some_and(|update| world.is_deletion(*update)),
         comparison: None,
         repairs: false,
         brings_newer: false,

@@ -5,7 +5,7 @@
 mod comparison;
 mod log;
 
-pub use comparison::{ComparisonResult, Held, StateComparison};
+pub use comparison::{ComparisonResult, Held, StateComparison, WriteStamp};
 pub(in crate::engine) use log::KeptLog;
 
 use super::{Reports, earlier, micros};
@@ -68,6 +68,8 @@ pub struct ExchangeMessage {
     pub content: ExchangeContent,
     /// The name of the latest update whose value the message carries.
     pub update: Option<String>,
+    /// Whether that update deletes something.
+    pub is_removal: bool,
     /// What the receiver found, if it compared the message with its own state.
     pub comparison: Option<StateComparison>,
     /// Whether the message brought the receiver a newer entry.

@@ -54,7 +54,7 @@ pub use report::{
     RollingProgress, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Trigger,
     UnusedLink, Waiting,
 };
-pub use report::{MergedWrite, MergedWrites};
+pub use report::{JoinCommit, MergedWrite, MergedWrites, Rule};
 pub use story::{
     LossCause, NodeRole, NodeSet, RefusalCause, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine,
     StoryResult, Takeover,

@@ -5,7 +5,7 @@
 
 use super::action::raise::{self, Before, Effect};
 use super::action::raised::{Raised, ends, raised};
-use super::check::{access, failover, spread, store};
+use super::check::{access, failover, rule, spread, store};
 use super::model::sides::Sides;
 use super::model::topic::Topic;
 use super::report::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Questions, Reply, StoreView};
@@ -36,6 +36,8 @@ pub(crate) struct Timeline {
     replies: Vec<Reply>,
     sides: Sides,
     has_elections: bool,
+    /// Each node's own incarnation right after the latest command.
+    incarnations: Vec<u32>,
     /// How many messages had been sent before the latest command.
     sent_before: u64,
     /// The state before the current command. Set only while a command runs.
@@ -138,7 +140,7 @@ impl Timeline {
         let has_replies = !is_request && latest.is_some_and(|latest| matches!(latest.command, Command::Own(_)));
         let replies = if has_replies { self.replies.clone() } else { Vec::new() };
         let (leaders, followers) = if self.has_elections { failover::roles(world) } else { Default::default() };
-        Questions {
+        let report = Questions {
             questions,
             replies,
             leaders,
@@ -147,7 +149,10 @@ impl Timeline {
             services: world.services(),
             lookup: self.story.lookup(world),
             rolling: self.story.rolling(world),
-        }
+            rule: None,
+            has_rules: rule::has_rules(world),
+        };
+        Questions { rule: rule::deciding(world, &report, &self.incarnations), ..report }
     }
 
     pub(super) fn story(&self, world: &dyn World) -> Story {
@@ -218,6 +223,7 @@ impl Timeline {
         }
         if self.before.is_some() {
             self.survey_cluster(world);
+            self.incarnations = rule::incarnations(world);
         }
         // Skip the questions that this handler cannot affect. With several updates spreading, most handlers concern
         // only one.

@@ -13,7 +13,9 @@ use crate::report::listing::Listing;
 use crate::report::{
     Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Row, Services, Unavailability,
 };
-use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind, StopRule};
+use crate::report::{
+    CommandPhase, Direction, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave, ReplyKind, StopRule,
+};
 use crate::sim::Simulation;
 use crate::sim::command::dropping::Target;
 use crate::sim::command::{Selection, Timed};
@@ -158,6 +160,15 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.is_undelivered(counts)
     }
 
+    fn undelivered_flights(&self) -> Vec<u32> {
+        self.undelivered_messages().map(|(flight, ..)| flight).collect()
+    }
+
+    fn flight_contents(&self, flight: u32) -> Option<Card> {
+        let (_, from, message) = self.undelivered_messages().find(|(number, ..)| *number == flight)?;
+        self.protocol().reporter().contents(from, message)
+    }
+
     fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool {
         self.is_queued(from, to, sent, kind)
     }
@@ -198,6 +209,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn is_silence_final(&self) -> bool {
         self.protocol().silence().is_final
+    }
+
+    fn mechanisms(&self) -> Mechanisms {
+        self.protocol().reporter().mechanisms()
     }
 
     fn stop_rule(&self) -> Option<StopRule> {
@@ -257,6 +272,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn ring_includes(&self, node: NodeId, member: NodeId) -> Option<bool> {
         self.protocol().reporter().ring_includes(self.node(node), member)
+    }
+
+    fn join_plan(&self, node: NodeId, joiner: NodeId) -> Option<JoinPlan> {
+        self.protocol().reporter().join_plan(self.node(node), joiner)
     }
 
     fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool {

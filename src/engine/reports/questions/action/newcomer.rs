@@ -2,10 +2,11 @@
 
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::model::sides::Sides;
-use crate::engine::reports::questions::report::Newcomer;
+use crate::engine::reports::questions::report::{JoinCommit, Newcomer};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
-use crate::sim::inspect::monitor::Activity;
+use crate::report::ReplyKind;
+use crate::sim::inspect::monitor::{Activity, Input};
 
 impl Newcomer {
     /// Starts tracking `node`. Returns `None` if it is one of the initial nodes.
@@ -21,6 +22,8 @@ impl Newcomer {
             awaits_peers: false,
             joined_at: None,
             blocker: None,
+            has_own_seed: world.mechanisms().seeds.is_some_and(|seeds| !seeds.contains(&contact)),
+            commit: None,
         })
     }
 
@@ -30,6 +33,7 @@ impl Newcomer {
         if self.awaits_ring && activity.node == self.node {
             if !activity.replies.is_empty() {
                 self.replied_at = now;
+                self.commit = self.commit.or_else(|| commit_in(world, activity));
             }
             if is_on_ring(world, self.node) {
                 self.ring_since = now;
@@ -51,6 +55,20 @@ impl Newcomer {
         let awaits_peers = self.awaits_peers && world.is_running(self.node);
         Self { ring_share, awaits_ring, awaits_peers, blocker, ..self }
     }
+}
+
+/// Returns the message that a new node has just handled, if it confirms the commit of its join.
+fn commit_in(world: &dyn World, activity: &Activity<'_>) -> Option<JoinCommit> {
+    let Input::Message(message) = (activity.input)() else { return None };
+    let plan = world.join_plan(message.from, activity.node).filter(|plan| plan.confirmed == plan.required)?;
+    let is_accepted = activity.replies.iter().any(|(_, text)| world.reply_kind("commit", text) == ReplyKind::Answer);
+    is_accepted.then(|| JoinCommit {
+        claimant: message.from,
+        kind: message.kind,
+        sent: micros(message.sent),
+        arrives: micros(world.now()),
+        share: plan.share,
+    })
 }
 
 /// Returns whether a joining node serves a part of the ring.

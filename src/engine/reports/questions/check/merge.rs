@@ -19,17 +19,12 @@ pub(crate) fn accumulates(world: &dyn World) -> bool {
     matches!(merge_rule(world), Some("union" | "counter" | "or-set"))
 }
 
-/// Returns whether an update deletes something. A counter's removal is only a decrement.
-pub(crate) fn is_deletion(world: &dyn World, update: Update) -> bool {
-    world.is_removal(update) && merge_rule(world) != Some("counter")
-}
-
 /// Returns the updates to track after `action`, oldest first: the `latest` ones and, where they matter too, the newest
 /// of every other writer.
 pub(crate) fn tracked(world: &dyn World, action: Action, latest: Vec<Update>) -> Vec<Update> {
     let Some((rule, last)) = merge_rule(world).zip(latest.last()) else { return latest };
     // A write that replaces others is followed alone. After a heal, though, either side may have the winner.
-    if (rule == "last-writer" || is_deletion(world, *last)) && action != Action::Heal {
+    if (rule == "last-writer" || world.is_deletion(*last)) && action != Action::Heal {
         return latest;
     }
     let tally = world.tally();
@@ -62,7 +57,7 @@ pub(crate) fn describe_alone(world: &dyn World, updates: &[Update]) -> Option<Me
 /// `counts` compares a write's version with that of its writer's entry in `updates`.
 fn describe_versions(world: &dyn World, updates: &[Update], counts: fn(&u32, &u32) -> bool) -> Option<MergedWrites> {
     let rule = merge_rule(world)?;
-    if updates.iter().all(|update| is_deletion(world, *update)) {
+    if updates.iter().all(|update| world.is_deletion(*update)) {
         return None;
     }
     let tally = world.tally();

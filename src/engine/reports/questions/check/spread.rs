@@ -1,7 +1,7 @@
 //! The questions about dissemination: which nodes have an update, and which have converged on the average.
 
+use super::failover;
 use super::obstacles::{self, Islands};
-use super::{failover, merge};
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::model::topic::Topic;
@@ -28,7 +28,7 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> P
         }
         NodeAnswer::of(has_updates(world, node, &incomplete))
     });
-    poll.is_removal = updates.iter().all(|update| merge::is_deletion(world, *update));
+    poll.is_removal = updates.iter().all(|update| world.is_deletion(*update));
     poll.value = match updates {
         [_] if poll.is_removal => deleted_value(world, last),
         [_] => Some(world.update_name(last)),

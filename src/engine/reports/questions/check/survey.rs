@@ -54,8 +54,15 @@ pub(crate) struct Survey {
     /// The nodes that the survey is about, in ascending order.
     pub subjects: Vec<NodeId>,
     is_subject: Vec<bool>,
+    /// Whether a node knows of a subject as soon as its ring includes it.
+    pub counts_rings: bool,
     /// For each node whose view is checked, one member that demonstrates each kind of [`Evidence`], if any does.
     examples: Vec<Option<[Option<NodeId>; 2]>>,
+}
+
+/// Returns whether `node` has a ring with `subject` in it, but has yet to hear from `subject` itself.
+pub(crate) fn knows_from_ring(world: &dyn World, node: NodeId, subject: NodeId) -> bool {
+    world.belief(node, subject) == Belief::Unknown && world.ring_includes(node, subject) == Some(true)
 }
 
 impl Survey {
@@ -68,7 +75,7 @@ impl Survey {
     ) -> Self {
         let mut is_subject = vec![false; world.settings().nodes as usize];
         subjects.iter().for_each(|subject| is_subject[subject.index()] = true);
-        let mut survey = Self { expected, audience, subjects, is_subject, examples: Vec::new() };
+        let mut survey = Self { expected, audience, subjects, is_subject, counts_rings: false, examples: Vec::new() };
         let candidates = EVIDENCE.map(|evidence| survey.candidates(world, sides, evidence));
         let ask = |node: NodeId| {
             let is_asked = audience != Audience::Others
@@ -123,6 +130,7 @@ impl Survey {
         self.concerns(sides, node, subject)
             && self.fits(evidence, world.belief(node, subject))
             && world.monitors(node, subject)
+            && !(self.counts_rings && knows_from_ring(world, node, subject))
     }
 
     pub fn is_wrong(&self, world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
@@ -141,6 +149,20 @@ impl Survey {
             Some([_, shaken]) if shaken.is_some() == (self.expected == Expected::Gone) => NodeAnswer::Doubt,
             Some(_) => NodeAnswer::No,
         }
+    }
+
+    /// Makes the survey count the nodes that have the new ring, if a join spreads with the ring.
+    pub fn follow_join(&mut self, world: &dyn World, sides: &Sides) {
+        self.counts_rings = self.subjects.iter().any(|subject| world.ring_includes(*subject, *subject).is_some());
+        for node in world.nodes() {
+            self.update_ring(world, sides, node);
+        }
+    }
+
+    /// Rereads the ring of `node`, which changes without a note. Returns the subject that changed its [`NodeAnswer`].
+    pub fn update_ring(&mut self, world: &dyn World, sides: &Sides, node: NodeId) -> Option<NodeId> {
+        let missing = self.mistake(node).filter(|_| self.counts_rings)?;
+        self.update(world, sides, node, missing).then_some(missing)
     }
 
     /// Rereads the status that `node` holds for `subject`. Returns whether that changed the node's [`NodeAnswer`].

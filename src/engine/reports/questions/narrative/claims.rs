@@ -3,7 +3,7 @@
 //! The receiver may adopt a different status: memberlist only suspects a node that a full sync lists as dead, and a
 //! confirmation of a suspicion can make the receiver declare the node dead at once.
 
-use super::NarrativeArrow;
+use super::{NarrativeArrow, NarrativeStepId};
 use crate::engine::reports::{Reports, instant, micros};
 use crate::protocol::Belief;
 use crate::report::Detector;
@@ -14,15 +14,26 @@ const MAX_EVENTS: u64 = 20_000;
 const BATCH_EVENTS: u64 = 500;
 
 impl Reports<'_> {
-    /// Sets the `claim` of each arrow that makes its receiver suspect a node or mark it dead.
+    /// Returns when the protocol sent a message. Over TCP, it may have left later, such as after a handshake.
+    fn written_at(&self, arrow: &NarrativeArrow) -> f64 {
+        let recorder = self.present.recorder();
+        let name = (arrow.from, arrow.to, arrow.kind, instant(arrow.sent));
+        let flight = recorder.flights(instant(arrow.sent)).find(|one| (one.from, one.to, one.kind, one.sent) == name);
+        flight.map_or(arrow.sent, |flight| micros(recorder.attempt(flight).written))
+    }
+
+    /// Sets the `claim` of each arrow that makes its receiver suspect a node, mark it dead, or refute.
     pub(super) fn add_claims(&self, arrows: &mut [NarrativeArrow]) {
         // Other detectors gossip only heartbeats, or have a dedicated message kind for declaring a node dead.
         if self.present.detector() != Some(Detector::Suspicion) {
             return;
         }
-        let mut accusing: Vec<_> =
-            arrows.iter_mut().filter(|arrow| matches!(arrow.belief, Some(Belief::Suspect | Belief::Dead))).collect();
-        let departures = accusing.iter().map(|arrow| arrow.sent);
+        let accuses = |arrow: &NarrativeArrow| {
+            matches!(arrow.belief, Some(Belief::Suspect | Belief::Dead)) || arrow.step == Some(NarrativeStepId::Refuted)
+        };
+        let accusing = arrows.iter_mut().filter(|arrow| accuses(arrow));
+        let mut accusing: Vec<_> = accusing.map(|arrow| (self.written_at(arrow), arrow)).collect();
+        let departures = accusing.iter().map(|(at, _)| *at);
         let Some((first, last)) = departures.clone().reduce(f64::min).zip(departures.reduce(f64::max)) else { return };
         let mut replay = self.rewind(instant(first - 1.0));
         replay.capture_sends();
@@ -30,10 +41,10 @@ impl Reports<'_> {
             let events = replay.advance(instant(last), BATCH_EVENTS);
             replay.drain_sends(&mut |sent, card| {
                 let name = (sent.from, sent.to, sent.wire.kind, micros(sent.at));
-                for arrow in accusing.iter_mut().filter(|one| (one.from, one.to, one.kind, one.sent) == name) {
+                for (_, arrow) in accusing.iter_mut().filter(|(at, one)| (one.from, one.to, one.kind, *at) == name) {
                     for row in card().rows {
                         // If a packet has several statuses for the same member, keep the one that the receiver adopted.
-                        if Some(row.node) == arrow.subject && arrow.claim != arrow.belief {
+                        if Some(row.node) == arrow.subject && (arrow.claim.is_none() || arrow.claim != arrow.belief) {
                             arrow.claim = row.belief.or(arrow.claim);
                         }
                     }

@@ -2,8 +2,10 @@
 
 use super::outline::Draft;
 use super::{ArrowRole, Case, NarrativeArrow, NarrativeStepId as Id};
-use crate::engine::reports::questions::report::{Newcomer, NodeAnswer, StepId};
+use crate::engine::reports::questions::report::{JoinCommit, Newcomer, NodeAnswer, StepId};
 use crate::engine::reports::questions::track::introductions::Introduction;
+use crate::observe::Fate;
+use crate::protocol::NodeId;
 
 /// Returns the message of an introduction.
 pub(super) fn arrow_of(introduction: &Introduction) -> Option<NarrativeArrow> {
@@ -15,6 +17,18 @@ pub(super) fn arrow_of(introduction: &Introduction) -> Option<NarrativeArrow> {
         step: Some(Id::Introduced),
         ..arrow
     })
+}
+
+/// Returns the step in which the new `node` hears from the claimant that its join is committed.
+fn committed<'a>(node: NodeId, JoinCommit { claimant, kind, sent, arrives, .. }: JoinCommit) -> Draft<'a> {
+    let mut draft = Draft::at(Id::Committed, arrives, node);
+    draft.step.from = claimant;
+    draft.step.kind = Some(kind);
+    draft.lead_ups.push(NarrativeArrow {
+        step: Some(Id::Committed),
+        ..NarrativeArrow::new(claimant, node, kind, [sent, arrives], Fate::Arrives)
+    });
+    draft
 }
 
 impl Case<'_> {
@@ -46,11 +60,13 @@ impl Case<'_> {
         let [first, second] =
             if self.introductions.is_empty() { self.sightings(newcomer) } else { self.first_introductions(newcomer) };
         let is_staged = self.world.pending_leave(newcomer.contact, newcomer.node).is_some();
+        let own_commit = newcomer.commit.map(|commit| committed(newcomer.node, commit));
+        // Another node's commit can include this join.
         let commit = newcomer.replied_at.filter(|_| is_staged && newcomer.ring_since.is_some());
         vec![
             first,
             second,
-            commit.map(|at| Draft::at(Id::Committed, at, newcomer.node)),
+            own_commit.or(commit.map(|at| Draft::at(Id::Committed, at, newcomer.node))),
             newcomer.ring_since.map(|at| Draft::at(Id::TookRanges, at, newcomer.node)),
         ]
     }

@@ -90,7 +90,8 @@ impl Case<'_> {
                 let is_stale = role == ArrowRole::Counted && is_read && !self.says_yes(arrow.from, arrow.sent);
                 let answer = (role != ArrowRole::LeadUp && !is_stale).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
-                let (subject, belief, step) = (incident.subject, incident.belief, step.map(|step| step.id));
+                let subject = if incident.what == What::Refuted { Some(incident.node) } else { incident.subject };
+                let (belief, step) = (incident.belief, step.map(|step| step.id));
                 let accusers = incident.accusers().to_vec();
                 let is_first = first.is_some_and(|first| (first.node, first.at) == (incident.node, incident.at));
                 arrows.push(NarrativeArrow { role, answer, subject, belief, accusers, is_first, step, until, ..arrow });
@@ -109,8 +110,8 @@ impl Case<'_> {
             }
         }
         for Draft { step, lead_ups, .. } in drafts {
-            // All messages of a client request stay visible together.
-            let is_request = matches!(step.id, Id::Asked | Id::Quorum | Id::Replied)
+            // All messages of a client's or an operator's request stay visible together.
+            let is_request = matches!(step.id, Id::Asked | Id::Quorum | Id::Replied | Id::Committed)
                 || step.id == Id::FirstTold && self.world.services().is_some();
             let until = self.end_of_step(narrative, step.at).filter(|_| !is_request);
             arrows.extend(lead_ups.iter().map(|arrow| NarrativeArrow { until, ..arrow.clone() }));
@@ -123,6 +124,27 @@ impl Case<'_> {
         arrows.sort_by_key(|arrow| arrow.arrives as u64);
         narrative.arrows = arrows;
         narrative.timers = self.awaited_timers(drafts);
+        narrative.stand_ins = self.stand_ins(drafts);
+    }
+
+    /// Returns [`Narrative::stand_ins`].
+    fn stand_ins(&self, drafts: &[Draft<'_>]) -> Vec<(NodeId, f64)> {
+        let is_sloppy = self.world.quorums().is_some_and(|quorums| quorums.sloppy);
+        let Some(store) = self.question.store.as_ref().filter(|_| is_sloppy) else { return Vec::new() };
+        let mut nodes = Vec::new();
+        // Without a quorum to reach, a node is still looking for a coordinator.
+        for Draft { step, incidents, lead_ups } in drafts.iter().filter(|draft| draft.step.needed > 0) {
+            if step.id == Id::Asked {
+                nodes.extend(lead_ups.iter().map(|request| (request.to, request.sent)));
+            }
+            for incident in incidents {
+                nodes.extend(incident.tally().iter().flat_map(|tally| &tally.nodes).map(|node| (*node, incident.at)));
+            }
+        }
+        nodes.retain(|(node, _)| !store.replicas.contains(node));
+        nodes.sort_by_key(|(node, since)| (*node, *since as u64));
+        nodes.dedup_by_key(|(node, _)| *node);
+        nodes
     }
 
     /// Returns whether `arrow` is a reply to the read that precedes a write, and so does not carry the write itself.

@@ -91,7 +91,8 @@ impl Reports<'_> {
     /// Returns a step-by-step explanation of how the cluster has reacted to an action so far. `id` identifies one of
     /// the [`questions`](Self::questions); the result is `None` if none has this id.
     ///
-    /// In a cluster of up to 24 nodes, this replays the run from the action to the end of the reaction.
+    /// In a cluster of up to 24 nodes, or 60 that pull rumors, this replays the run from the action to the end of the
+    /// reaction.
     pub fn narrative(&self, id: i32) -> Option<Narrative> {
         let world = self.present;
         let shown = Timeline::of(world).find(id)?;

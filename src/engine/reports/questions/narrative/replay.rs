@@ -78,7 +78,10 @@ impl Reports<'_> {
         record: &AnswerRecord,
         (start, end): (f64, f64),
     ) -> Option<TracedReplay> {
-        if !super::has_causes(question) || self.present.settings().nodes > MAX_TRACED_NODES {
+        // Without its request, a pull would look like a push. A rumor has few events to trace.
+        let pulls = self.present.mechanisms().pull_fanout.is_some();
+        let max_nodes = if pulls { super::MAX_MARKED_NODES } else { MAX_TRACED_NODES };
+        if !super::has_causes(question) || self.present.settings().nodes > max_nodes {
             return None;
         }
         let (changes, steps, commands) = (record.changes.len(), question.steps.len(), self.present.acted());

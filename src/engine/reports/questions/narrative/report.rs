@@ -40,6 +40,8 @@ pub struct Narrative {
     pub dropout: Option<NodeId>,
     /// When a majority of the voting servers had the update, or the time of the action if that is later.
     pub majority_at: Option<f64>,
+    /// The nodes that serve a client's request in place of a replica, and since when. Empty above 24 nodes.
+    pub stand_ins: Vec<(NodeId, f64)>,
 }
 
 /// One step of a [`Narrative`].
@@ -72,7 +74,7 @@ pub struct NarrativeStep {
     pub timer: Option<String>,
     /// The length of the timeout that the step is about.
     pub timeout: Option<f64>,
-    /// If `node` pulled an update from `from`, the kind of its request. Unset above 24 nodes.
+    /// If `node` pulled an update from `from`, the kind of its request. Unset in a cluster too large to trace.
     pub request: Option<u8>,
 }
 
@@ -191,7 +193,8 @@ pub struct NarrativeArrow {
     pub subject: Option<NodeId>,
     /// What the receiver then believes about `subject`.
     pub belief: Option<Belief>,
-    /// The status that the message itself gives for `subject`. Known only if `belief` is suspect or dead.
+    /// The status that the message itself gives for `subject`. Known only if `belief` is suspect or dead, or
+    /// if the receiver refutes it.
     pub claim: Option<Belief>,
     /// The nodes whose confirmations of a suspicion the message carries.
     pub accusers: Vec<NodeId>,

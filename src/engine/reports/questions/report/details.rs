@@ -118,6 +118,25 @@ pub struct Newcomer {
     pub joined_at: Option<f64>,
     /// A member that must agree to the new ring, but is down, paused or cut off.
     pub blocker: Option<NodeId>,
+    /// Whether `contact` is none of the cluster's seed nodes, but serves as the new node's own.
+    pub has_own_seed: bool,
+    /// The reply with which the claimant confirmed the new node's commit.
+    pub commit: Option<JoinCommit>,
+}
+
+/// The claimant's reply to a successful commit. Times are in microseconds.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct JoinCommit {
+    pub claimant: NodeId,
+    pub kind: u8,
+    pub sent: f64,
+    pub arrives: f64,
+    /// The fraction of the ring that the claimant has assigned to the new node. It is 0 if earlier transfers must
+    /// finish first.
+    pub share: f64,
 }
 
 /// The action that left a shard without a master, or a server without a leader.

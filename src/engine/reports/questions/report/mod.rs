@@ -4,13 +4,16 @@ mod answers;
 mod details;
 mod merge;
 mod operations;
+mod rule;
 
 pub use answers::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, Trigger};
 pub use details::{
-    Awareness, Gap, GapKind, Mistakes, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite, UnusedLink,
+    Awareness, Gap, GapKind, JoinCommit, Mistakes, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite,
+    UnusedLink,
 };
 pub use merge::{MergedWrite, MergedWrites};
 pub use operations::{Lookup, LookupMessage, RollingProgress};
+pub use rule::Rule;
 
 use crate::protocol::NodeId;
 use crate::report::{Reason, Services, Unavailability};
@@ -38,6 +41,10 @@ pub struct Questions {
     pub lookup: Option<Lookup>,
     /// The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause.
     pub rolling: Option<RollingProgress>,
+    /// The rule that explains the reaction to the latest action, or why nodes refuse clients.
+    pub rule: Option<Rule>,
+    /// Whether any action can set `rule` under the current settings.
+    pub has_rules: bool,
 }
 
 /// A node's reply to a command.

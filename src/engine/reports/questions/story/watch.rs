@@ -222,7 +222,7 @@ pub(super) fn is_repair(action: Action) -> bool {
 fn adds_to(world: &dyn World, new: &Raised, old: &Raised) -> bool {
     let Topic::Updates(updates) = &new.topic else { return false };
     // The topics are equal if the writer has lost its data, and reuses the version.
-    new.topic != old.topic && merge::accumulates(world) && !updates.iter().any(|one| merge::is_deletion(world, *one))
+    new.topic != old.topic && merge::accumulates(world) && !updates.iter().any(|one| world.is_deletion(*one))
 }
 
 /// Returns whether a new action changes what an earlier one did to the same processes, or to the network.

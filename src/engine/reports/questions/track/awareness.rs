@@ -1,6 +1,7 @@
 //! Distinguishes nodes that have learned of a crash, leave or return from nodes whose view is right by coincidence.
 
 use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::check::survey::knows_from_ring;
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::model::topic::Topic;
 use crate::engine::reports::questions::report::{Awareness, NodeAnswer, QuestionAction, QuestionKind};
@@ -175,14 +176,12 @@ impl InformedNodes {
             return None;
         }
         let missed = self.subjects.iter().enumerate().filter(|(bit, _)| heard >> bit & 1 == 0).map(|(_, one)| *one);
+        let is_join = self.is_start && !self.is_return;
+        let missed = missed.filter(|subject| !(is_join && knows_from_ring(world, node, *subject)));
         let mut missed = missed.filter(|subject| self.holds_for(world, *subject) && world.monitors(node, *subject));
         missed.clone().next()?;
         let has_generation = |subject| {
             world.generation(node, subject).is_some_and(|own| Some(own) == world.generation(subject, subject))
-        };
-        let has_new_ring = |subject| {
-            let is_stranger = self.is_start && !self.is_return && world.belief(node, subject) == Belief::Unknown;
-            is_stranger && world.ring_includes(node, subject) == Some(true)
         };
         match answer {
             _ if heard != 0 => Some(Awareness::Partial),
@@ -190,7 +189,7 @@ impl InformedNodes {
                 Some(Awareness::Presumes)
             }
             NodeAnswer::Yes => Some(Awareness::Unaware),
-            _ => missed.any(|subject| has_generation(subject) || has_new_ring(subject)).then_some(Awareness::Verifying),
+            _ => missed.any(has_generation).then_some(Awareness::Verifying),
         }
     }
 }

@@ -78,7 +78,7 @@ impl Question {
         record: Option<RecordWriter>,
         sent_before: u64,
     ) -> Self {
-        let (tracker, poll) = Tracker::start(&raised.topic, world, sides);
+        let (tracker, poll) = Tracker::start(&raised, world, sides);
         let record = record.unwrap_or_else(|| RecordWriter::new(world, &poll, sent_before));
         let last_act = if raised.action == QuestionAction::Rolling { raised.earliest_end } else { raised.start };
         let stopwatch = Stopwatch::new(last_act + world.detection_time());
@@ -253,7 +253,7 @@ impl Question {
             }
             Finding::PollAgain => {
                 let old = std::mem::take(&mut self.poll.answers);
-                (self.tracker, self.poll) = Tracker::start(&self.raised.topic, world, sides);
+                (self.tracker, self.poll) = Tracker::start(&self.raised, world, sides);
                 for (node, old) in world.nodes().zip(old) {
                     if self.poll.answers[node.index()] != old {
                         self.record_change(world, activity, node, None);

@@ -1,12 +1,13 @@
 //! Updates a [question](super::super) incrementally: after each handler, it checks only the node that ran it.
 
+use crate::engine::reports::questions::action::raised::Raised;
 use crate::engine::reports::questions::check::store::Watch;
 use crate::engine::reports::questions::check::survey::Survey;
 use crate::engine::reports::questions::check::{self, membership, spread};
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::model::topic::Topic;
-use crate::engine::reports::questions::report::NodeAnswer;
+use crate::engine::reports::questions::report::{NodeAnswer, QuestionAction};
 use crate::engine::reports::world::World;
 use crate::protocol::{Means, NodeId, Note, Update};
 use crate::report::Leadership;
@@ -44,8 +45,11 @@ pub(super) enum Finding {
 
 impl Tracker {
     /// Checks `topic` at every node, and returns the result together with a tracker that keeps it up to date.
-    pub fn start(topic: &Topic, world: &dyn World, sides: &Sides) -> (Self, Poll) {
-        if let Some(survey) = membership::survey(topic, world, sides) {
+    pub fn start(Raised { topic, action, .. }: &Raised, world: &dyn World, sides: &Sides) -> (Self, Poll) {
+        if let Some(mut survey) = membership::survey(topic, world, sides) {
+            if let (Topic::Back(_), QuestionAction::Join) = (topic, action) {
+                survey.follow_join(world, sides);
+            }
             let poll = membership::ask(topic, world, sides, &survey);
             return (Self::Beliefs(survey), poll);
         }
@@ -78,7 +82,11 @@ impl Tracker {
 
     /// Returns whether the tracked condition can change even in a handler that reports no [`Note`].
     pub fn needs_every_handler(&self) -> bool {
-        !matches!(self, Self::Updates(..) | Self::Beliefs(_) | Self::Idle)
+        match self {
+            Self::Updates(..) | Self::Idle => false,
+            Self::Beliefs(survey) => survey.counts_rings,
+            _ => true,
+        }
     }
 
     /// Like [`Self::needs_every_handler`], but for the handlers of one node.
@@ -128,7 +136,7 @@ impl Tracker {
             Self::Updates(updates, _) => answer(spread::has_updates(world, node, updates)),
             Self::Average(average) => answer(spread::has_average(world, node, *average)),
             Self::Beliefs(survey) => {
-                let mut cause = None;
+                let mut cause = survey.update_ring(world, sides, node);
                 for (_, note) in notes {
                     if let Note::Believes { subject, .. } = *note
                         && survey.update(world, sides, node, subject)
