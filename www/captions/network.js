@@ -53,7 +53,7 @@ export function arrivalText(question, frame) {
   if (state !== 'open') return '';
   if (kind === 'update') return answers[newcomer.node - 1] === ANSWER.YES ? '' : say.startsEmpty;
   if (kind === 'average') return value ? say.movesAverage(decimal(Number(value), 1, 0), decimal(average ?? 0, 1)) : '';
-  return contactText(question, frame) || say.contacts(newcomer.contact);
+  return contactText(question, frame) || (newcomer.has_own_seed ? say.ownSeed : say.contacts)(newcomer.contact);
 }
 
 /**

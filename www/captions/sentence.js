@@ -8,7 +8,8 @@ import { readingMs } from './passages.js';
 import { CaptionSpeech } from './speech.js';
 import { currentReply, hasCount, questionOf, timedCountText } from '../stage/question.js';
 import { figuresIn } from '../stage/figures.js';
-import { ruleLineOf, rumorIn } from '../stage/stop-rule.js';
+import { ruleLineOf } from '../stage/rule.js';
+import { rumorIn } from '../stage/stop-rule.js';
 import { sceneOf } from './story.js';
 import { headline, statusSentence, words } from '../words/words.js';
 

@@ -39,7 +39,13 @@ function stageNarrative(engine, id) {
   if (!narrative) return narrative;
   const { arrows, introductions, heartbeats } = narrative;
   const beforeNews = arrows.filter(({ arrives }) => arrives < (introductions[0]?.arrives ?? Infinity));
-  const all = [...beforeNews, ...introductions, ...heartbeats];
+  let all = [...beforeNews, ...introductions, ...heartbeats];
+  const commit = arrows.find(({ step }) => step === 'committed');
+  if (commit) {
+    // The claimant's decision gets the stage to itself, as soon as its arrow has left.
+    all = all.map((arrow) => ({ ...arrow, until: Math.min(arrow.until ?? Infinity, commit.sent + 1) }));
+    all.push({ ...commit, role: 'cause', answer: 'yes' });
+  }
   // The story announces a join, once the peers agree. This step would do so earlier, from the new node's own view.
   const steps = narrative.steps.filter((step) => step.id !== 'took-ranges');
   return { ...narrative, steps, arrows: all.sort((a, b) => a.arrives - b.arrives) };
@@ -91,6 +97,7 @@ export function narrativeKey({ kind, revision, state, steps, store, link, newcom
     steps.length,
     store?.client?.verdict,
     newcomer?.ring_since,
+    newcomer?.commit?.arrives,
     Math.floor(age + mergeAge),
   ].join();
 }

@@ -75,7 +75,7 @@ export class Painter {
   #drawnAt = new Map();
   /** @type {MarkName[]} */
   #visible = [];
-  /** What the stopwatch and the stop rule's line showed when they were last drawn. */
+  /** What the stopwatch and the rule's line showed when they were last drawn. */
   #readouts = '';
   /**
    * The plan of the lesson step on screen, and all that it depends on.

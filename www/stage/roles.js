@@ -2,8 +2,10 @@
 import { isUp, NODE } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { words } from '../words/words.js';
+import { isCleared, narrativeOf } from './narrative.js';
 import { serviceAt, serviceName } from './operations.js';
 import { questionOf, showsQuestions } from './question.js';
+import { ruleIn } from './rule.js';
 
 /** @import { Frame } from '../engine/types.js' */
 /** @typedef {import('../engine/types.js').Protocol['groups']} Groups */
@@ -67,7 +69,10 @@ export function tagOf(frame, groups, index) {
 export function questionTag(frame, view, index) {
   const say = words.question.tags;
   if (showsQuestions(view) && frame.questions?.leaders.includes(index + 1)) return say.leader;
-  const { store, kind, newcomer } = questionOf(frame, view) ?? {};
+  const question = questionOf(frame, view);
+  const { store, kind, newcomer } = question ?? {};
+  // Until a new node has the cluster's ring, it is the claimant of its own, which decides nothing.
+  if (newcomer?.node === index + 1 && ruleIn({ frame, view })?.id === 'ring-agreement') return '';
   // A join is about roles, such as the seeds, and not about a key.
   if (!store || newcomer) return undefined;
   const { values = [], hints = [] } = store.copies.find(({ node }) => node === index + 1) ?? {};
@@ -78,7 +83,9 @@ export function questionTag(frame, view, index) {
   if (hints.length > 0) return isReplica ? say.replicaWithHint : say.hint(hints.map(({ owner }) => owner));
   // Under any other question, the face is taken by the node's answer.
   if (kind !== 'replicas' && values.length > 0) return say.has(values);
-  return isReplica ? say.replica : '';
+  if (isReplica) return say.replica;
+  const [, since = Infinity] = narrativeOf({ question, frame })?.stand_ins.find(([node]) => node === index + 1) ?? [];
+  return since <= frame.now && !isCleared({ question }, since) ? say.standIn : '';
 }
 
 /**

@@ -74,11 +74,11 @@ export function describeSends(scene, node) {
 }
 
 /**
- * Returns the line below the nodes, from its full wording to the shortest. `isLegend` puts sample dots before it.
+ * Returns what the line below the nodes says of the stop rule.
  * @param {Scene} scene
  * @returns {{ texts: string[], isLegend?: boolean } | null}
  */
-export function ruleLineOf(scene) {
+export function stopRuleLine(scene) {
   const rumor = rumorIn(scene);
   if (!rumor) return null;
   const say = words.stopRule;

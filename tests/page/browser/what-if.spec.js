@@ -263,7 +263,7 @@ test('a run that hides the cost offers the fault that shows it, and Undo returns
   const offer = say.schedules['loss-crash']({ loss: '30%' });
   await openRun(page, 'protocol swim\nnodes 6\nat 1s kill 3');
   await page.keyboard.press(',');
-  await row(page).getByRole('group', { name: 'Suspicion' }).getByLabel(say.off).click();
+  await row(page).getByRole('group', { name: 'Failure detector' }).getByLabel('plain').click();
   await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
   await press(page, words.actions.revealResults[0]);
   await expect(caption(page)).toContainText(say.cannotShow.cost);

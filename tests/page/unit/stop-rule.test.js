@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { receivedRounds } from '../../../www/engine/rounds.js';
 import { factsOf } from '../../../www/overlays/card/facts.js';
 import { placeRounds } from '../../../www/overlays/looks/rounds.js';
-import { ruleLineOf } from '../../../www/stage/stop-rule.js';
+import { ruleLineOf } from '../../../www/stage/rule.js';
 import { FreePlay } from '../frames/free-play.js';
 import { play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';

@@ -109,7 +109,8 @@ function halve(row) {
 }
 
 /** @param {import('../../engine/types.js').ActionQuestion} question */
-const isExplainedByPartition = ({ sides, action }) => sides.length > 0 || action === 'heal';
+const isExplainedByPartition = ({ sides, action, kind }) =>
+  sides.length > 0 || action === 'heal' || (action === 'join' && kind === 'members');
 
 /**
  * In free play, only false alarms get a badge.

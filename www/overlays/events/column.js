@@ -1,12 +1,12 @@
 /** What stands below a question's count: its bars, and the story with the current line's steps. */
 import { comparisonsText } from '../../captions/exchange.js';
 import { lineWords } from '../../captions/story-lines.js';
-import { unavailabilityTexts } from '../../captions/unavailability.js';
 import { isSettled, timedFrom } from '../../engine/questions.js';
 import { roundOf, roundReached, roundsSoFar } from '../../engine/rounds.js';
 import { isHidden } from '../../session/allowed.js';
 import { isCleared } from '../../stage/narrative.js';
 import { currentReply, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
+import { ruleIn } from '../../stage/rule.js';
 import { rumorIn } from '../../stage/stop-rule.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { stepList } from '../../views/step-list.js';
@@ -84,8 +84,9 @@ export class Column {
     const { question } = this.#subject;
     if (question?.kind !== 'update') return '';
     const { run, view } = this.#app;
-    // Once a rumor has died down, the line below the nodes says so, or gives the rule of anti-entropy.
-    const isExplained = rumorIn({ frame: run.shown, view })?.is_active === false;
+    // Once a rumor has died down, the line below the nodes says so, or says how often anti-entropy runs.
+    const shown = { frame: run.shown, view };
+    const isExplained = rumorIn(shown)?.is_active === false && !ruleIn(shown);
     if (question.reason === 'spread-stopped') return isExplained ? '' : words.how.nobodyTellsTheRest;
     const outlook = question.waiting === 'repair' && !isExplained ? words.how.pairsCompare : '';
     return comparisonsText(question, run.shown) || outlook;
@@ -101,8 +102,6 @@ export class Column {
    * @param {number} [otherRound] The length of the rounds that are on screen elsewhere.
    */
   currentText(caption, otherRound) {
-    const [unavailability] = unavailabilityTexts(this.#app.run.shown);
-    if (unavailability) return unavailability;
     const { question, summary } = this.#subject;
     const stop = this.stops[this.#current];
     if (!question || !stop) return this.#previousText;
@@ -233,7 +232,6 @@ export class Column {
   /** @param {number} textScale The user's text size, where 1 is the usual one. */
   render(textScale) {
     const previous = this.#previousText && html`<p class="note">${this.#previousText}</p>`;
-    const reasons = unavailabilityTexts(this.#app.run.shown).map((text) => html`<p class="note status">${text}</p>`);
-    return html`${this.#renderBars(textScale)}${this.renderStory()}${reasons}${previous}`;
+    return html`${this.#renderBars(textScale)}${this.renderStory()}${previous}`;
   }
 }

@@ -70,15 +70,10 @@ function queueLines(shown) {
   }));
 }
 
-/**
- * Returns a rolling restart's progress and, once that is complete, what links its long queues to its false deaths.
- * @param {import('../../engine/generated.js').RollingProgress} rolling
- * @param {import('../../stage/figures.js').QueueCurve} [curve]
- */
-function rollingText({ restarted, total, gap, victims }, curve) {
-  const say = words.load;
-  if (restarted === total && victims.length > 0 && curve?.nodes.some(Boolean)) return say.queues.effect;
-  return say.rolling.progress(restarted, total, say.rolling.pace(gap / 1e6));
+/** @param {import('../../engine/generated.js').RollingProgress} rolling */
+function rollingText({ restarted, total, gap }) {
+  const say = words.load.rolling;
+  return say.progress(restarted, total, say.pace(gap / 1e6));
 }
 
 export class LoadPanel {
@@ -125,7 +120,7 @@ export class LoadPanel {
     const shown = this.#shown;
     const queues = loadIn(shown)?.queues;
     const rolling = rollingIn(shown);
-    const status = rolling ? rollingText(rolling, shown.view.queueCurve) : hubText(shown);
+    const status = rolling ? rollingText(rolling) : hubText(shown);
     return html`${queues ? this.#queues(queues) : nothing}${status ? html`<p class="note load">${status}</p>` : nothing}`;
   }
 }

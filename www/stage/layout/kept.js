@@ -1,6 +1,7 @@
 /** Keeps a lesson's nodes in place once the lecturer acts, and fits the question's count around them. */
 import { blockNameBox, distanceTo, overlaps, shownTagBoxes, TAG_HEIGHT, unionOf, withTags } from './boxes.js';
 import { boxAmid, columnIn } from './count-room.js';
+import { RULE_HEIGHT } from './rule-room.js';
 import { fitsStraightWall } from './sides.js';
 
 /** @import { Box } from './boxes.js' */
@@ -96,6 +97,21 @@ function countAmong(layout, area, isSplit) {
     if (countRoom?.width < area.width) return { countRoom, isCountInline: size === INLINE_SIZE };
   }
   return undefined;
+}
+
+/**
+ * Adds room for the rule's line below or else above the nodes, if a lesson has left any.
+ * @param {Layout} layout
+ * @param {Size} size
+ * @returns {Layout}
+ */
+export function withSpareRuleRoom(layout, size) {
+  const { letters, aside, countRoom } = layout;
+  const [width, height] = [size.width - (aside?.width ?? 0), RULE_HEIGHT * letters];
+  const taken = [...occupiedBy(layout), ...(countRoom ? [countRoom] : [])];
+  const bottom = size.height - (aside ? 0 : LINKS_HEIGHT * letters);
+  const strips = [bottom - height / 2, height / 2].map((y) => ({ x: width / 2, y, width: width - letters, height }));
+  return { ...layout, ruleRoom: layout.ruleRoom ?? strips.find((strip) => !taken.some((box) => overlaps(strip, box))) };
 }
 
 /**

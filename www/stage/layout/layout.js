@@ -56,7 +56,7 @@ import { placeRing } from './ring.js';
  * @property {Place | null} number  Null where there is no room for it.
  * @property {import('./boxes.js').Box} [countRoom]  For a question's count and stopwatch, which replace the number.
  * @property {import('./boxes.js').Box} [aside]  The column or strip of that room and of the event list, if the stage extends under them.
- * @property {import('./boxes.js').Box} [ruleRoom]  For the line that states a stop rule.
+ * @property {import('./boxes.js').Box} [ruleRoom]  For the line that states a rule.
  * @property {boolean} [isCountInline]  Whether the count stands left of its label and stopwatch, to save height.
  * @property {Block[]} blocks
  * @property {boolean} [isShaped]  Whether the nodes stand as the topology links them.

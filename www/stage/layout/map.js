@@ -1,12 +1,12 @@
 /** Where all nodes stand now. The map is made anew when the window, the zones or what an arrangement goes by have changed; between two arrangements nodes glide. */
 import { showsQuestions } from '../question.js';
 import { eased } from '../scene.js';
-import { hasStopRule } from '../stop-rule.js';
+import { hasRuleLine } from '../rule.js';
 import { QUEUE_BAR } from '../visual-language.js';
 import { withTags } from './boxes.js';
 import { withCountRoom } from './count-room.js';
 import { placeAroundHub } from './hub.js';
-import { keptLayout } from './kept.js';
+import { keptLayout, withSpareRuleRoom } from './kept.js';
 import { emptyLayout, ON_A_RING, place as placePlainly } from './layout.js';
 import { placeAsStaged } from './placed.js';
 import { withRuleRoom } from './rule-room.js';
@@ -88,7 +88,7 @@ export class NodeMap {
     const { places, upright, headline } = view;
     const number = view.number || headline !== null;
     const asks = showsQuestions(view);
-    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues), hasRule: hasStopRule({ frame: shown, view }) };
+    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues), hasRule: hasRuleLine({ frame: shown, view }) };
     const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
     const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
@@ -116,7 +116,8 @@ export class NodeMap {
       };
       const setting = `${view.arrange} ${shown.nodes} ${globalThis.innerWidth} ${globalThis.innerHeight}`;
       const scripted = view.since === null && view.keepsLayout && this.#scripted?.setting === setting && this.#scripted;
-      const kept = scripted && keptLayout(scripted.layout, size, sides);
+      let kept = scripted && keptLayout(scripted.layout, size, sides);
+      if (kept && room.hasRule) kept = withSpareRuleRoom(kept, size);
       const placeAll = room.hasRule ? withRuleRoom(placeIn) : placeIn;
       const layout = kept || (asks && number ? withCountRoom(placeAll, size, room) : placeAll(size));
       if (view.since !== null) {

@@ -1,10 +1,10 @@
-/** Makes room below the nodes for the line that states a stop rule. */
+/** Makes room below the nodes for the line that states a rule. */
 import { MIN_TEXT_PX } from '../visual-language.js';
 
 /** @import { Layout, Size } from './layout.js' */
 
 /** In ems. */
-const HEIGHT = 1.4;
+export const RULE_HEIGHT = 1.4;
 
 /**
  * @param {(size: Size) => Layout} place Lays out the nodes alone.
@@ -12,7 +12,7 @@ const HEIGHT = 1.4;
  */
 export const withRuleRoom = (place) => (size) => {
   const { width, letters = MIN_TEXT_PX } = size;
-  const height = HEIGHT * letters;
+  const height = RULE_HEIGHT * letters;
   const top = size.height - height;
   const ruleRoom = { x: width / 2, y: top + height / 2, width: width - letters, height };
   return { ...place({ ...size, height: top }), ruleRoom };

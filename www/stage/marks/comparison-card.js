@@ -1,5 +1,5 @@
 /** The card of an anti-entropy exchange: what both nodes had, by one end of their band. */
-import { words } from '../../words/words.js';
+import { decimal, words } from '../../words/words.js';
 import { countBox, distanceTo, overlaps } from '../layout/boxes.js';
 import { CLEARANCE } from '../space.js';
 import { BAND, FILLS } from '../visual-language.js';
@@ -7,7 +7,7 @@ import { strokePart } from './arrow.js';
 import { spotsBeside } from './beside.js';
 import { drawOutlined, measure, write, writeFitting } from './text.js';
 
-/** @import { Held } from '../../engine/generated.js' */
+/** @import { Held, StateComparison } from '../../engine/generated.js' */
 /** @import { Exchange } from '../traffic/exchanges.js' */
 /** @import { Box } from '../layout/boxes.js' */
 /** @import { Scene } from '../scene.js' */
@@ -18,7 +18,7 @@ import { drawOutlined, measure, write, writeFitting } from './text.js';
  * @property {number} node The node that it stands by.
  * @property {Row[]} rows The sender's side, then the receiver's.
  * @property {string} verdict It stands beside the newer row, or else between the two. Versions replace it.
- * @property {string} more Counts the other differences, or says whose counts are added up; '' if there are none.
+ * @property {string} more A note below the rows, such as the number of other differences, or ''.
  */
 /** @typedef {{ box: Box, em: number, isNarrow: boolean, padding: number, hidesCount: boolean }} Placement */
 /** @typedef {Card & Placement & { columns: number[] }} PlacedCard */
@@ -30,6 +30,8 @@ const ROW = 1.85;
 const FOOT = 1.25;
 const CHIP = { height: 1.5, padding: 0.6, minWidth: 2.6, maxWidth: 9 };
 const DISTANCES = [0.9, 1.8, 3, 4.6, 7];
+/** How far a line below the rows may shrink to fit. */
+const MIN_FOOT_SCALE = 0.8;
 /** The card's sizes in order of preference. A narrow one has its verdict below the rows. */
 const FORMS = [
   { scale: 1.15, isNarrow: false, padding: PADDING, cost: 0 },
@@ -61,6 +63,19 @@ function textOf(held) {
 }
 
 /**
+ * Says why the last writer wins: the two timestamps, with enough digits to differ, or in a tie the two writers.
+ * @param {StateComparison['stamps']} stamps
+ */
+function stampNotes(stamps) {
+  const say = words.marks.exchange;
+  const timesWith = (/** @type {number} */ digits) =>
+    stamps.map((one) => (one ? `${decimal(one.at / 1e6, digits)} s` : ''));
+  const times = [1, 2, 3, 4, 5, 6].map(timesWith).find(([first, second]) => first !== second);
+  if (times) return { notes: times.map((time) => time && say.writtenAt(time)), more: '' };
+  return { notes: stamps.map((one) => (one ? say.writtenBy(one.node) : '')), more: say.bothAt(timesWith(1)[0]) };
+}
+
+/**
  * @param {Exchange} exchange
  * @param {boolean} showsVersions
  * @param {boolean} keepsAll Whether the merge rule is known to lose no write.
@@ -69,13 +84,22 @@ function textOf(held) {
 function cardOf({ compared, outcome }, showsVersions, keepsAll) {
   if (!compared?.comparison) return undefined;
   const say = words.marks.exchange;
-  const { sender, receiver, result, more, counts, versions } = compared.comparison;
+  const { sender, receiver, result, more, counts, versions, stamps, winner } = compared.comparison;
   const holder = outcome === 'pending' ? say.has : say.had;
   /** @type {Row[]} */
   const rows = [
     { holder: holder(compared.from), value: textOf(sender), isNewer: result === 'sender-newer' },
     { holder: holder(compared.to), value: textOf(receiver), isNewer: result === 'receiver-newer' },
   ];
+  const node = compared.to;
+  if (compared.comparison.is_conflict) return { node, rows, verdict: '', more: say.conflict };
+  if (stamps.some(Boolean)) {
+    // The two nodes may differ only in which losing writes they have seen.
+    if (winner === null) return { node, rows, verdict: say.same, more: '' };
+    const { notes, more: tie } = stampNotes(stamps);
+    const stamped = rows.map((row, side) => ({ ...row, isNewer: side === winner, version: notes[side] }));
+    return { node, rows: stamped, verdict: '', more: tie };
+  }
   let verdict = result === 'merges' && outcome === 'repaired' && keepsAll ? say.merged : say.differ;
   if (rows.some(({ isNewer }) => isNewer)) {
     verdict = [sender, receiver].some(({ type }) => type === 'nothing') ? say.new : say.newer;
@@ -86,9 +110,9 @@ function cardOf({ compared, outcome }, showsVersions, keepsAll) {
   }
   if (counts.length > 1 && counts.length <= MAX_COUNTS) {
     for (const [side, row] of rows.entries()) row.value = sumText(counts.map(([, pair]) => pair[side]));
-    return { node: compared.to, rows, verdict, more: say.countsOf(counts.map(([writer]) => writer)) };
+    return { node, rows, verdict, more: say.countsOf(counts.map(([writer]) => writer)) };
   }
-  return { node: compared.to, rows, verdict, more: more > 0 ? say.more(more) : '' };
+  return { node, rows, verdict, more: more > 0 ? say.more(more) : '' };
 }
 
 /**
@@ -166,7 +190,7 @@ export function placeCard(context, scene, exchange) {
     const foot = footOf(card, isNarrow);
     const row = columns[0] + GAP + columns[1] + (isNarrow ? 0 : GAP + widest(notes));
     const em = scale * scene.letters;
-    const width = (row + 2 * padding) * em;
+    const width = (Math.max(row, MIN_FOOT_SCALE * widest([card.more])) + 2 * padding) * em;
     return { em, isNarrow, padding, cost, width, height: (2 * ROW + foot.length * FOOT + PADDING) * em };
   });
   // A lesson tells which node compares.
@@ -230,7 +254,7 @@ export function drawCard(context, scene, card) {
   const newer = rows.findIndex(({ isNewer }) => isNewer);
   if (verdict && !isNarrow) write(context, verdict, noteLeft, middleOf(newer < 0 ? 0.5 : newer), 700, em);
   context.textAlign = 'center';
-  const style = { weight: 700, size: em, least: 0.8 * em, room: box.width - padding * em };
+  const style = { weight: 700, size: em, least: MIN_FOOT_SCALE * em, room: box.width - padding * em };
   for (const [line, text] of footOf(card, isNarrow).entries()) {
     writeFitting(context, text, box.x, top + (2 * ROW + (line + 0.45) * FOOT) * em, style);
   }

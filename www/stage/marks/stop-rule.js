@@ -1,6 +1,7 @@
-/** Draws a stop rule: the dots in a node, and the line below the nodes. */
+/** Draws the line below the nodes, and the dots for sends left, in a node and as the line's legend. */
 import { words } from '../../words/words.js';
-import { dotsIn, ruleLineOf } from '../stop-rule.js';
+import { ruleLineOf } from '../rule.js';
+import { dotsIn, rumorIn } from '../stop-rule.js';
 import { FILLS } from '../visual-language.js';
 import { drawFastForward, isFastForward, stopwatchIn } from './stopwatch.js';
 import { drawBackdrop, measure, write, writeFitting } from './text.js';
@@ -55,7 +56,7 @@ export function ruleLineIn(scene) {
   if (!line) return null;
   // A running stopwatch says so itself, and an exported still has no speed.
   const saysHurried = isFastForward(scene.run) && scene.motion !== 'paused' && !stopwatchIn(scene)?.isHurried;
-  if (!saysHurried) return { ...line, notes: [''] };
+  if (!saysHurried || !rumorIn(scene)) return { ...line, notes: [''] };
   const { hurried } = words.question.stopwatch;
   return { ...line, notes: scene.frame.knows === scene.frame.up ? [words.stopRule.hurried, hurried] : [hurried] };
 }

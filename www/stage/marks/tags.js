@@ -1,10 +1,11 @@
 /** Tags, which name the roles of nodes. */
-import { NODE } from '../../engine/frame.js';
+import { isUp, NODE } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { tagBox } from '../layout/boxes.js';
 import { showsOperation } from '../operations.js';
 import { showsQuestions } from '../question.js';
 import { groupTag } from '../roles.js';
+import { ruleIn } from '../rule.js';
 import { DIMMED, TAG } from '../visual-language.js';
 import { drawNote } from './badges.js';
 import { drawBackdrop, measure, write } from './text.js';
@@ -31,12 +32,29 @@ export function drawTags(context, { tags, layout, palette, letters, view }) {
 }
 
 /**
- * Otherwise tags one node of each group, which explains the sizes of the rest.
+ * Says how many members a claimant knows to have the new ring. That is too long for the room below a node.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ * @param {Extract<import('../../engine/generated.js').DecidingRule, { id: 'ring-agreement' }>} rule
+ */
+function drawClaimantTag(context, scene, { claimant, confirmed, required }) {
+  const index = claimant - 1;
+  const role = scene.layout.tagWidth ? [] : [words.marks.roles.claimant];
+  const tally = isUp(scene.frame, index) ? [words.question.newcomer.confirmed(confirmed, required)] : [];
+  const rows = [...role, ...tally].map((text) => ({ text }));
+  if (rows.length > 0)
+    drawNote(context, scene, { key: `tag ${index}`, index, forms: [rows], isRequired: true, hasLeader: true });
+}
+
+/**
+ * Where the layout has no room for tags, tags one node of each group, which explains the sizes of the rest.
  * @param {CanvasRenderingContext2D} context
  * @param {Scene} scene
  */
 export function drawSampleTags(context, scene) {
   const { frame, groups, layout, view, question } = scene;
+  const rule = ruleIn(scene);
+  if (rule?.id === 'ring-agreement' && layout.style !== 'dots') return drawClaimantTag(context, scene, rule);
   if (groups.length < 2 || layout.tagWidth || layout.isPlaced || frame.estimates.length > 0 || layout.style === 'dots')
     return;
   if (layout.hub || showsOperation(scene)) return;

@@ -7,6 +7,7 @@ import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { withClearTail } from '../layout/tails.js';
 import { arrowScale } from '../marks/arrow.js';
 import { arrowsAt, isCause, isCleared, messageOf, narrativeOf, newsOf } from '../narrative.js';
+import { ruleIn } from '../rule.js';
 import { ARROWS, DIMMED, EARLIER_NEWS, MAX_SPARSE_NODES } from '../visual-language.js';
 import { failureLabel } from './failure-label.js';
 import { flightAt, flightOf } from './flight.js';
@@ -32,6 +33,12 @@ const WALL_VERBS = ['partition', 'isolate', 'cut'];
 const isIntroduction = ({ step, belief }) => step === 'introduced' && belief === null;
 
 /**
+ * Returns whether a message tells its receiver that it is suspect or dead, which the receiver then refutes.
+ * @param {NarrativeArrow} arrow
+ */
+const isAccusation = ({ step, claim }) => step === 'refuted' && (claim === 'suspect' || claim === 'dead');
+
+/**
  * Returns what a message carries for the question, or else its kind.
  * @param {Sight} scene
  * @param {NarrativeArrow} arrow
@@ -42,21 +49,27 @@ function meaningOf(scene, arrow) {
   const [say, { name, label, shape }] = [words.steps.arrows, kinds[kind]];
   if (subject && arrow.counter !== null) return say.heartbeatOf(subject, arrow.counter);
   if (subject && isIntroduction(arrow)) return name === 'ring' ? say.ringWith(subject) : say.isHere(subject);
+  if (claim && isAccusation(arrow)) return say.beliefs[claim](to);
+  const isDenial = belief === 'alive' && ruleIn(scene)?.id === 'refutation';
+  if (subject && isDenial && isUp(frame, subject - 1)) return say.beliefs.alive(subject);
+  const share = step === 'committed' && question?.newcomer?.commit?.share;
+  if (share) return words.question.newcomer.gets(to, share);
   if (step === 'hinted') return subject && shape !== 'reply' ? words.question.tags.hint([subject]) : label;
   // After a full sync, memberlist counts the receiver itself as the accuser.
   if (accusers.length === 1 && ![from, to].includes(accusers[0])) return words.marks.relayedConfirmation(accusers[0]);
   if (accusers.length > 0) return words.marks.confirmations(accusers.length);
   const own = step && question?.kind !== 'update' && say.steps[step];
   if (own) return own;
-  const pull = pullLabel(scene, kind, role === 'cause' ? newsOf(arrow) || question?.value : '');
+  const value = question?.is_removal ? words.marks.removal : question?.value;
+  const pull = pullLabel(scene, kind, role === 'cause' ? newsOf(arrow) || value : '');
   if (pull) return pull;
   if (role !== 'cause' || !question) return label;
   if (question.merge) return newsOf(arrow) || label;
   if (question.kind === 'update') {
     // Among servers, a vote or an ack can let a leader commit an update that it does not carry.
-    if (!question.value || question.noun !== 'nodes' || frame.questions?.leaders.length) return label;
+    if (!value || question.noun !== 'nodes' || frame.questions?.leaders.length) return label;
     // Beside a failure detector, an update rides on messages that have another job.
-    return frame.believes ? `${label} + ${question.value}` : question.value;
+    return frame.believes ? `${label} + ${value}` : value;
   }
   if (answer === 'yes' && question.steps.some(({ id, node }) => id === 'took-over' && node === from))
     return say.tookOver(from);
@@ -157,20 +170,23 @@ export function narratedArrows(scene) {
     const isBackground = past.has(arrow) && !sumsUp;
     const isLabeled = !isBackground && (arrow.role !== 'cause' || isIntroduction(arrow) || arrives > labeledFrom);
     const causeVariant = past.has(arrow) ? 'past' : 'news';
-    const variant = isLost ? 'lost' : isCause(arrow) ? causeVariant : 'routine';
+    const variant = isLost ? 'lost' : isCause(arrow) || isAccusation(arrow) ? causeVariant : 'routine';
     // A thin black arrow would pass for a request of the current step.
     const neutralColor = variant === 'past' ? 'edge' : 'ink';
     const isDimmed = isAside(arrow) || (isBackground && variant !== 'past');
+    // A pull is easiest to follow if the two labels belong to one request and its reply.
+    const isAnswered = question?.kind === 'update' && from === newest?.to && arrow.to === newest.from;
     return {
       ...flight,
       variant,
       color: (arrow.answer && colors[arrow.answer]) ?? (newsOf(arrow) ? 'knows' : neutralColor),
       opacity: 1,
+      ...(isAccusation(arrow) && { color: arrow.claim === 'dead' ? 'verdict-edge' : 'doubt' }),
       ...(variant === 'past' && EARLIER_NEWS),
       ...(isDimmed && { opacity: DIMMED }),
       label: isLabeled ? labelOf(scene, arrow, isLost, passesWall(arrow) && sent <= cutAt()) : undefined,
       isCause: isCause(arrow),
-      labelRank: isCause(arrow) ? all.length - index : all.length + index + 1,
+      labelRank: isCause(arrow) ? all.length - index : all.length + (isAnswered ? 0 : index) + 1,
     };
   });
 }

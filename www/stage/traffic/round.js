@@ -1,5 +1,6 @@
 /** One round of a spread in a large cluster: its news, its duplicates and its losses. */
 import { lastActionAt } from '../../engine/acts.js';
+import { words } from '../../words/words.js';
 import { pathBetween, straightPath } from '../layout/paths.js';
 import { MAX_NARRATED_NODES } from '../transit.js';
 import { failureLabel } from './failure-label.js';
@@ -54,7 +55,8 @@ export function roundArrows(scene) {
     const { isLost, ...flight } = flightAt(scene, message, pathOf(scene, message));
     if (isLost) {
       // Of equal labels that have a rank, only one is written.
-      const label = failureLabel(question.value ?? kinds[message.kind].label, message.fate);
+      const value = question.is_removal ? words.marks.removal : question.value;
+      const label = failureLabel(value ?? kinds[message.kind].label, message.fate);
       return { ...flight, variant: 'lost', color: 'ink', label, labelRank: FIRST_LOSS_RANK + i };
     }
     const isNews = message.is_news && !areCausesKnown;

@@ -43,13 +43,14 @@ function contentOf(scene, flights, i, hasNews) {
   if (row) return rowText(view, spec, row);
   if (!spec.row && spec.label !== undefined) return labelOf(view, spec.label);
   const update = flights.told[flights.tells[i] - 1];
-  const pull = pullLabel(scene, flights.kind[i], update?.name);
+  const name = update?.is_removal ? words.marks.removal : update?.name;
+  const pull = pullLabel(scene, flights.kind[i], name);
   if (pull) return pull;
   // A probe that repeats a known update is still a probe, and a share of an average is no update.
   const isAboutUpdate = update && (hasNews || !flights.believes) && flights.estimates.length === 0;
   // A renewal's letter appears nowhere else in free play.
   const isRenewal = view.asks && flights.questions?.services;
-  return isAboutUpdate && !isRenewal ? update.name : (kinds[flights.kind[i]]?.label ?? '');
+  return isAboutUpdate && !isRenewal ? name : (kinds[flights.kind[i]]?.label ?? '');
 }
 
 /**

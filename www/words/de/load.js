@@ -30,7 +30,6 @@ export const load = {
     deadlineAt: (time) => `Frist für Acks: ${time}`,
     chart: 'Knoten mit zu späten Acks durch Stau',
     peak: (pace, nodes) => `${pace}: bis zu ${count(nodes)}`,
-    effect: 'Ein spätes Ack wirkt wie ein Absturz',
     bar: 'Schlange',
     tooLong: (late, all, time) => `${count(late)} von ${count(all)} Schlangen zu lang, bis ${time}`,
   },

@@ -475,10 +475,6 @@ export const question = {
   subjects: { restart: 'ist zurück', resume: 'ist zurück', join: 'tritt bei', leave: 'geht' },
   joined: 'ist dabei',
   refusesClients: ['weist', 'Clients ab'],
-  unavailability: {
-    uncovered: 'Gilt ein Shard als ausgefallen, ruht der Betrieb.',
-    minority: 'Ohne Mehrheit der Master ruht der Betrieb.',
-  },
   leads: 'führt',
   follows: (leader) => `folgt ${leader}`,
   verdictOn: (ids, nodes) => [`${ids} ${by(nodes, 'ist', 'sind')}`, 'tot'],
@@ -493,6 +489,7 @@ export const question = {
     replica: 'Replik',
     leaderIs: (node) => `${node} führt`,
     toHandOff: 'zu übergeben',
+    standIn: 'Vertreter',
     replicaWithHint: 'Replik + Hint',
     has: (held) =>
       held.join(', ').length > MAX_TAG_CHARS

@@ -28,6 +28,7 @@ export const marks = {
   stopped: 'sendet nicht mehr',
   otherMessage: 'andere Nachricht',
   pull: 'was Neues?',
+  removal: 'Löschung',
   pushPull: (/** @type {string} */ value) => `${value} + was Neues?`,
   exchange: {
     contents: {
@@ -47,6 +48,10 @@ export const marks = {
     newer: 'neuer',
     new: 'neu',
     merged: 'vereint',
+    conflict: 'Konflikt: beide bleiben',
+    writtenAt: (/** @type {string} */ time) => `bei ${time}`,
+    bothAt: (/** @type {string} */ time) => `beide bei ${time}`,
+    writtenBy: (/** @type {number} */ node) => `von Knoten ${node}`,
     countsOf: (/** @type {number[]} */ nodes) => `Stände der Knoten ${nodes.join(' + ')}`,
     differ: 'ungleich',
     versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${version}: ${value}`,

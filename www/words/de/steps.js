@@ -248,7 +248,7 @@ const tellers = {
           caption: `Knoten ${s.from} erzählt Knoten ${s.node} von Knoten ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: `Einigung: ${s.node} erhält einen Anteil`,
+    entry: s.from ? `Knoten ${s.from} teilt ${s.node} einen Anteil zu` : `Knoten ${s.node} erhält einen Anteil`,
     caption: `Der Plan wird bestätigt. Er teilt Knoten ${s.node} Partitionen zu.`,
   }),
 };
@@ -265,6 +265,7 @@ export const steps = {
       repaired: 'Anti-Entropie',
     },
     isHere: (node) => `${node} ist da`,
+    andMore: (claim, others) => `${claim} + ${others} weitere`,
     ringWith: (node) => `neuer Ring, mit ${node}`,
     heartbeatOf: (node, counter) => `Heartbeat #${counter} von ${node}`,
     earlierWrite: 'früherer Schreibzugriff',

@@ -29,7 +29,6 @@ export const load = {
     chart: 'Nodes whose queue makes acks late',
     /** @type {(pace: string, nodes: number) => string} */
     peak: (pace, nodes) => `${pace}: up to ${count(nodes)}`,
-    effect: 'A late ack looks like a crash',
     bar: 'queue',
     /** @type {(late: number, all: number, time: string) => string} */
     tooLong: (late, all, time) => `${count(late)} of ${count(all)} queues too long, up to ${time}`,

@@ -37,13 +37,18 @@ export const newcomer = {
   /** @type {(value: string, average: string) => string} */
   movesAverage: (value, average) => `With its number, ${value}, the average is ${average}.`,
   contacts: (/** @type {number} */ contact) => `It contacts node ${contact}.`,
+  ownSeed: (/** @type {number} */ contact) => `It was given node ${contact} as its own seed.`,
+  /** @type {(node: number, share: number) => string} */
+  gets: (node, share) => `${node} gets ${percent(share)}`,
+  /** @type {(confirmed: number, required: number) => string} */
+  confirmed: (confirmed, required) => `${confirmed} of ${required} confirmed`,
   hasStopped: (/** @type {number} */ node) => `Node ${node} has stopped.`,
   contactIsDown: (/** @type {number} */ contact) => `Its contact, node ${contact}, is down.`,
   noSlots: 'It has no slots until an operator assigns some.',
   awaitsRing: 'It is still joining the ring.',
   blockedBy: (/** @type {number} */ node) => `The ring cannot change until node ${node} is back.`,
   serves: (/** @type {number} */ share) => `It now serves ${percent(share)} of the ring.`,
-  /** The lines of its face. */
+  /** The two lines of text in the new node's circle. */
   share: (/** @type {number} */ share) => [`${percent(share)} of`, 'the ring'],
   notAdded: 'No node was added: it had no live contact.',
 };

@@ -505,10 +505,6 @@ export const question = {
   }),
   joined: 'joined',
   refusesClients: ['refuses', 'clients'],
-  unavailability: {
-    uncovered: 'Nodes stop serving while any shard counts as down.',
-    minority: 'Nodes stop serving without a majority of masters.',
-  },
   leads: 'leads',
   follows: (/** @type {number} */ leader) => `follows ${leader}`,
   /** The face of a node that considers others dead: with their numbers, and with only how many they are. */
@@ -526,6 +522,7 @@ export const question = {
     replica: 'replica',
     leaderIs: (/** @type {number} */ node) => `${node} leads`,
     toHandOff: 'to hand off',
+    standIn: 'stand-in',
     replicaWithHint: 'replica + hint',
     has: (/** @type {string[]} */ held) =>
       held.join(', ').length > MAX_TAG_CHARS

@@ -30,6 +30,7 @@ export const marks = {
   otherMessage: 'other message',
   /** The band and the card of an anti-entropy exchange. */
   pull: 'any news?',
+  removal: 'removal',
   pushPull: (/** @type {string} */ value) => `${value} + any news?`,
   exchange: {
     contents: {
@@ -49,6 +50,10 @@ export const marks = {
     newer: 'newer',
     new: 'new',
     merged: 'merged',
+    conflict: 'conflict: both kept',
+    writtenAt: (/** @type {string} */ time) => `at ${time}`,
+    bothAt: (/** @type {string} */ time) => `both at ${time}`,
+    writtenBy: (/** @type {number} */ node) => `by node ${node}`,
     countsOf: (/** @type {number[]} */ nodes) => `counts of nodes ${nodes.join(' + ')}`,
     differ: 'differ',
     versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${version}: ${value}`,

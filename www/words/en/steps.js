@@ -251,7 +251,7 @@ const tellers = {
           caption: `Node ${s.from} tells node ${s.node} about node ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: `Members agreed: ${s.node} gets a share`,
+    entry: s.from ? `Node ${s.from} assigned ${s.node} a share` : `Node ${s.node} was assigned a share`,
     caption: `The plan is committed. It assigns partitions to node ${s.node}.`,
   }),
 };
@@ -267,6 +267,8 @@ export const steps = {
       'read-repaired': 'read repair',
       repaired: 'anti-entropy',
     },
+    /** @type {(claim: string, others: number) => string} */
+    andMore: (claim, others) => `${claim} + ${others} more`,
     ringWith: (/** @type {number} */ node) => `new ring, with ${node}`,
     isHere: (/** @type {number} */ node) => `${node} is here`,
     /** @type {(node: number, counter: number) => string} */

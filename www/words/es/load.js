@@ -30,7 +30,6 @@ export const load = {
     deadlineAt: (time) => `plazo del ack: ${time}`,
     chart: 'Nodos con acks tardíos por su cola',
     peak: (pace, nodes) => `${pace}: hasta ${count(nodes)}`,
-    effect: 'Un ack tardío parece una caída',
     bar: 'cola',
     tooLong: (late, all, time) => `${count(late)} de ${count(all)} colas saturadas, hasta ${time}`,
   },

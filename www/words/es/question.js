@@ -486,10 +486,6 @@ export const question = {
   subjects: { restart: 'ha vuelto', resume: 'ha vuelto', join: 'entra', leave: 'sale' },
   joined: 'ha entrado',
   refusesClients: ['rechaza', 'clientes'],
-  unavailability: {
-    uncovered: 'Si un shard se da por caído, no hay servicio.',
-    minority: 'Sin mayoría de maestros, no hay servicio.',
-  },
   leads: 'lidera',
   follows: (leader) => `sigue a ${leader}`,
   verdictOn: (ids, nodes) => [ids, by(nodes, 'muerto', 'muertos')],
@@ -504,6 +500,7 @@ export const question = {
     replica: 'réplica',
     leaderIs: (node) => `${node} lidera`,
     toHandOff: 'por entregar',
+    standIn: 'suplente',
     replicaWithHint: 'réplica + hint',
     has: (held) =>
       held.join(', ').length > MAX_TAG_CHARS

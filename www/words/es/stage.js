@@ -28,6 +28,7 @@ export const marks = {
   stopped: 'ya no difunde',
   otherMessage: 'otro mensaje',
   pull: '¿algo nuevo?',
+  removal: 'borrado',
   pushPull: (/** @type {string} */ value) => `${value} + ¿algo nuevo?`,
   exchange: {
     contents: {
@@ -47,6 +48,10 @@ export const marks = {
     newer: 'más nuevo',
     new: 'nuevo',
     merged: 'fusionado',
+    conflict: 'conflicto: quedan ambos',
+    writtenAt: (/** @type {string} */ time) => `a los ${time}`,
+    bothAt: (/** @type {string} */ time) => `ambos a los ${time}`,
+    writtenBy: (/** @type {number} */ node) => `del nodo ${node}`,
     countsOf: (/** @type {number[]} */ nodes) => `cuentas de nodos ${nodes.join(' + ')}`,
     differ: 'difieren',
     versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${version}: ${value}`,

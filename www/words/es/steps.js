@@ -252,7 +252,7 @@ const tellers = {
           caption: `El nodo ${s.from} le habla al ${s.node} del nodo ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: `Hay acuerdo: el ${s.node} recibe una parte`,
+    entry: s.from ? `El nodo ${s.from} asigna una parte al ${s.node}` : `El nodo ${s.node} recibe una parte`,
     caption: `Se confirma el plan, que asigna particiones al nodo ${s.node}.`,
   }),
 };
@@ -269,6 +269,7 @@ export const steps = {
       repaired: 'antientropía',
     },
     isHere: (node) => `${node} está aquí`,
+    andMore: (claim, others) => `${claim} + ${others} más`,
     ringWith: (node) => `nuevo anillo, con ${node}`,
     heartbeatOf: (node, counter) => `latido #${counter} de ${node}`,
     earlierWrite: 'escritura anterior',
