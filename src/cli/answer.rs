@@ -246,8 +246,8 @@ fn awareness(question: &ActionQuestion) -> Option<String> {
         let predicate = match (wanted, group.len()) {
             (_, 0) => continue,
             (Awareness::Partial, _) => "heard of only some".into(),
-            (Awareness::Presumes, 1) => format!("takes {them} for dead"),
-            (Awareness::Presumes, _) => format!("take {them} for dead"),
+            (Awareness::Presumes, 1) => format!("considers {them} dead"),
+            (Awareness::Presumes, _) => format!("consider {them} dead"),
             _ => "never noticed".to_string(),
         };
         text += &format!("; {} {predicate}", nodes(&group));

@@ -43,7 +43,7 @@ export function facesOf(question) {
 }
 
 /**
- * Returns whether a question counts the nodes that take live ones for dead.
+ * Returns whether a question counts the nodes that consider live ones dead.
  * @param {{ kind: ActionQuestion['kind'], action: ActionQuestion['action'] | null }} question
  */
 export const accusesLiveNodes = ({ kind, action }) => kind === 'split' || (kind === 'dead' && action === 'pause');

@@ -151,7 +151,7 @@ fn an_answer_says_only_what_is_true() {
         ("rumor; nodes 6; at 1s freeze 4; at 2s inject 1; at 20s thaw 4", "took effect at once", "already true"),
         (
             "swim; nodes 6; at 1s partition 1-3 | 4-6; at 30s leave 3",
-            "2 of 5 know of the leave; nodes 4, 5 and 6 take it for dead",
+            "2 of 5 know of the leave; nodes 4, 5 and 6 consider it dead",
             "5 of 5 nodes know",
         ),
         ("redis; nodes 6; at 10s kill 1,2; at 240s restart 2", "lost its master too long ago", "no running node"),

@@ -511,7 +511,7 @@ export const question = {
   verdictOn: (/** @type {string} */ ids, /** @type {number} */ nodes) => [`${ids} ${by(nodes, 'is', 'are')}`, 'dead'],
   verdictOnMany: (/** @type {number} */ nodes) => [`${count(nodes)} nodes`, 'dead'],
   /** In the legend, after a fault has ended. */
-  mistaken: 'take a live node for dead',
+  mistaken: 'consider a live node dead',
   /** The face of a node that has heard of a start, and waits for the new process to answer. */
   checking: 'checking',
   notYet: 'not yet',
