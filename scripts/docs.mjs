@@ -7,9 +7,9 @@ import { filled } from '../www/lessons/takes.js';
 import glossary from '../www/words/en/glossary.js';
 import { words } from '../www/words/words.js';
 
-/** @import { Challenge, Glue, Knob, Protocol } from '../www/engine/types.js' */
+/** @import { Glue, Knob, Protocol } from '../www/engine/types.js' */
 
-const NAMES = ['protocols.md', 'glossary.md', 'challenges.md', 'lessons.md'];
+const NAMES = ['protocols.md', 'glossary.md', 'lessons.md'];
 export const PAGES = NAMES.map((name) => new URL(`../docs/${name}`, import.meta.url));
 
 const BLOCK = /<!-- npm run docs: (.+?) -->.*?<!-- end -->/gs;
@@ -140,9 +140,6 @@ function protocolReference({ name, deeds }, settings, protocols) {
   return parts.filter(Boolean).join('\n\n');
 }
 
-/** @param {Challenge} challenge */
-const challengeSection = ({ name, label, task }) => `## ${name}\n\n**${label}** ${task}`;
-
 /**
  * Returns the Markdown of every generated block, by name.
  * @param {Glue} engine
@@ -167,7 +164,6 @@ export function generateBlocks(engine) {
     metrics: table(['Metric', 'Unit', 'Description'], measures),
     glossary: table(['Term', 'Definition'], terms),
     lessons: Object.entries(GROUPS).map(lessonGroup).join('\n\n'),
-    challenges: engine.challenges().map(challengeSection).join('\n\n'),
   };
 }
 

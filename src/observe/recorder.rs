@@ -81,7 +81,7 @@ pub struct Story {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Restart {
     pub at: Instant,
-    /// When and how the node learned the watched update afterward. If it lost its disk, this can be the second time.
+    /// When and how the node learned the watched update after this restart, even if it had known it before.
     pub learned: Option<(Instant, Means)>,
 }
 

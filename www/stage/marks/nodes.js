@@ -37,7 +37,7 @@ const ANSWER_FACES = [
   { numberY: -0.42, firstY: 0.2, size: 0.48, width: 1.65 },
   { numberY: -0.52, firstY: 0, size: 0.38, width: 1.4 },
 ];
-/** In radii. An answer stands lower than a plain value, and its descenders would touch the sends left. */
+/** How far a node's answer moves up, in radii, so that its descenders do not touch the dots for sends left. */
 const LIFT_ABOVE_DOTS = 0.1;
 const SHAKE_MS = 320;
 /** In radii. */

@@ -49,7 +49,7 @@ export function roundArrows(scene) {
   // After a kill or a partition, an earlier message would seem to have reached a dead node or passed a wall.
   const actedAt = lastActionAt(run.acts, clock);
   const messages = flights.roundMessages?.filter((one) => one.sent_at <= clock && one.arrives_at > actedAt) ?? [];
-  // Of several messages on their way to one node, only one brings news, and a look-ahead has made that one a cause.
+  // Of several messages on their way to one node, only one brings news, which the narrative draws if it is known.
   const areCausesKnown = flights.summaries?.[question.id]?.knownUntil !== undefined;
   return messages.map((message, i) => {
     const { isLost, ...flight } = flightAt(scene, message, pathOf(scene, message));

@@ -165,7 +165,8 @@ pub struct ActionQuestion {
     pub writes: Vec<StoreWrite>,
     /// Under a merge rule, the writes that the question tracks. `None` for a deletion.
     pub merge: Option<MergedWrites>,
-    /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`.
+    /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. A partition
+    /// stops being the cause at a heal, another partition, or the loss of a master or leader on the majority side.
     pub outage_cause: Option<OutageCause>,
     /// Whether a node was told to write the update while it was paused, and has not done so.
     pub is_unwritten: bool,

@@ -31,7 +31,8 @@ pub struct StoryLine {
     pub at: f64,
     /// What happened.
     pub event: StoryEvent,
-    /// The result of an action. Many actions have none.
+    /// The result of an action, unless its answer already held or can never come. If a later action raises the same
+    /// question again, counting continues on that line.
     pub result: Option<StoryResult>,
     /// Whether a result is on its way.
     pub is_open: bool,
@@ -66,7 +67,7 @@ pub enum StoryEvent {
     /// command.
     #[non_exhaustive]
     Stopped { nodes: NodeSet, error: Option<String> },
-    /// A joining node has asked `source` for its data without success.
+    /// A joining node has asked `source` for its data without success. Each source is named only once.
     #[non_exhaustive]
     JoinStalled { node: NodeId, source: NodeId },
     /// An added node cannot get its part of the ring, because `member` must agree but is down, paused or cut off.
@@ -158,6 +159,7 @@ pub enum StoryResult {
     ClockStopped { moved: f64 },
     /// After a command that removes members, `removed` of the `total` other running nodes no longer list them at time
     /// `at`, and `added_back` list them again. `is_running` says whether all of these members are running.
+    /// The line stays open until every node has removed them, or one detection time passes without a removal.
     #[non_exhaustive]
     Eviction { since: f64, at: f64, removed: u32, added_back: u32, total: u32, is_running: bool },
 }
