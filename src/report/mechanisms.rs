@@ -26,8 +26,10 @@ pub struct JoinPlan {
     pub claimant: NodeId,
     /// The number of members that must have seen the join.
     pub required: u32,
-    /// How many of them are known to have seen it.
+    /// How many of them are known to have seen it, until it is committed.
     pub confirmed: u32,
+    /// Whether the join is committed.
+    pub is_committed: bool,
     /// The fraction of the ring that the joining node will own after the planned transfers.
     pub share: f64,
 }

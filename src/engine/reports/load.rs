@@ -10,8 +10,8 @@ use std::cmp::Reverse;
 
 /// A larger cluster is drawn as dots, which have no room for a queue each.
 const MAX_NODES_WITH_WAITS: u32 = 120;
-/// The sample packet changes only this often, unless it lands earlier, so that its label can be read.
-const SAMPLE_MICROS: u64 = 4_000_000;
+/// A new sample packet is chosen only this often, so that its label can be read.
+const SAMPLE_MICROS: u64 = 3_000_000;
 
 /// Where a cluster's traffic piles up at this moment.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -109,21 +109,21 @@ fn queues(world: &dyn World) -> LinkQueues {
 fn sample_packet(world: &dyn World) -> Option<GossipPacket> {
     let deadline = world.probe_deadline().filter(|_| world.settings().nodes <= MAX_NODES_WITH_WAITS)?;
     let (kinds, recorder, now) = (world.kinds(), world.recorder(), world.now());
-    let is_late_gossip = |flight: &&Flight| {
-        let is_on_its_way = flight.fate == Fate::Arrives && flight.arrives > now;
-        is_on_its_way && flight.arrives > flight.sent + deadline && kinds[usize::from(flight.kind)].shape == Shape::Push
-    };
-    let period = |at: Instant| at.micros() / SAMPLE_MICROS;
-    let numbers = world.undelivered_flights().into_iter();
-    let late = numbers.filter_map(|number| Some((number, recorder.pending_flight(number).filter(is_late_gossip)?)));
-    let (number, flight) = late.max_by_key(|(number, flight)| {
-        // A packet sent during this period ranks by its age, so that it cannot displace one that is being read.
-        let size = (period(flight.sent) < period(now)).then_some(flight.bytes);
+    let period_start = now.micros() - now.micros() % SAMPLE_MICROS;
+    let is_candidate = |flight: &&Flight| {
+        let is_on_its_way =
+            flight.fate == Fate::Arrives && flight.sent.micros() <= period_start && flight.arrives > now;
+        let is_late_gossip =
+            flight.arrives > flight.sent + deadline && kinds[usize::from(flight.kind)].shape == Shape::Push;
         // On a circle of nodes, only a long arrow has room for a label.
         let (gap, nodes) = (flight.from.number().abs_diff(flight.to.number()), world.settings().nodes);
-        let is_far = gap.min(nodes - gap) >= nodes / 4;
-        (is_far, period(flight.arrives) > period(now), size, Reverse(*number))
-    })?;
+        is_on_its_way && is_late_gossip && gap.min(nodes - gap) >= nodes / 4
+    };
+    let numbers = world.undelivered_flights().into_iter();
+    let candidates = numbers.filter_map(|number| Some((number, recorder.pending_flight(number).filter(is_candidate)?)));
+    // Take the largest of those that stay for the whole period, or else the last to land.
+    let shown_until = |flight: &Flight| flight.arrives.micros().min(period_start + SAMPLE_MICROS);
+    let (number, flight) = candidates.max_by_key(|(number, flight)| (shown_until(flight), flight.bytes, *number))?;
     let rows = world.flight_contents(number)?.rows;
     let updates = Vec::from_iter(rows.iter().filter_map(|row| Some((row.node, row.belief?))));
     let count = |claim: Belief| updates.iter().filter(|(_, other)| *other == claim).count();

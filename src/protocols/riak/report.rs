@@ -188,17 +188,14 @@ impl Reporter<Self> for Riak {
         let ring = &node.ring;
         let members = ring.with(|status| matches!(status, Leaving | Exiting | Valid));
         let required = members.iter().filter(|member| **member != joiner).count() as u32;
-        let confirmed = match ring.status(joiner) {
-            Joining => required - ring.waits_for().len() as u32,
-            Valid => required,
-            _ => 0,
-        };
+        let status = ring.status(joiner);
+        let confirmed = if status == Joining { required - ring.waits_for().len() as u32 } else { 0 };
         let mut owners = ring.owners();
         for transfer in &ring.transfers {
             owners[transfer.partition] = transfer.to;
         }
         let share = owners.iter().filter(|owner| **owner == joiner).count() as f64 / owners.len() as f64;
-        Some(JoinPlan { claimant: ring.claimant, required, confirmed, share })
+        Some(JoinPlan { claimant: ring.claimant, required, confirmed, is_committed: status == Valid, share })
     }
 
     fn transfer_blockers(&self, node: &Node) -> Vec<NodeId> {

@@ -239,6 +239,27 @@ test('a rule that the settings would make false is absent', () => {
   }
 });
 
+test('overlapping actions get no false rule', () => {
+  const lossy =
+    'protocol swim; set loss 40%; set detector plain; set capacity 10000000; at 1s rolling 4-8 1 100ms 80ms';
+  assert.equal(open(`nodes 8; ${lossy}`).ruleAt(10), null);
+  const pull = open('nodes 8; set mode pull; set merge last-writer; at 1s inject 4 tea; at 1s inject 1 jam');
+  assert.equal(pull.ruleAt(3).id, 'last-writer');
+  assert.equal(open('protocol riak; nodes 6; at 1s leave 3; at 2s add-node').ruleAt(90).required, 6);
+  assert.equal(open('protocol riak; nodes 6; at 1s add-node; at 1s add-node').ruleAt(90).required, 6);
+});
+
+test('storm: the labeled packet is not replaced while it is being read', () => {
+  const run = open('protocol swim; nodes 50; set capacity 8000; set contacts 1; at 5s rolling 4-50 1 100ms 80ms');
+  const packets = new Set();
+  for (let tenths = 60; tenths < 300; tenths += 1) {
+    run.ruleAt(tenths / 10);
+    const { sample } = run.engine.load().queues;
+    if (sample) packets.add(`${sample.from} ${sample.to} ${sample.sent}`);
+  }
+  assert.ok(packets.size >= 4 && packets.size <= 8, `${packets.size} packets in eight periods`);
+});
+
 test('only a system that can show a rule has room for one', () => {
   const hasRoom = ({ name }) => name !== 'program' && open(`protocol ${name}; nodes 6`).stageAt(0).layout.ruleRoom;
   const names = glue

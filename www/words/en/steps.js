@@ -251,7 +251,7 @@ const tellers = {
           caption: `Node ${s.from} tells node ${s.node} about node ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: s.from ? `Node ${s.from} assigned ${s.node} a share` : `Node ${s.node} was assigned a share`,
+    entry: s.from ? `Node ${s.from} assigned ${s.node} a share` : `Node ${s.node} will get a share`,
     caption: `The plan is committed. It assigns partitions to node ${s.node}.`,
   }),
 };

@@ -252,7 +252,7 @@ const tellers = {
           caption: `El nodo ${s.from} le habla al ${s.node} del nodo ${s.peer}.`,
         },
   committed: (s) => ({
-    entry: s.from ? `El nodo ${s.from} asigna una parte al ${s.node}` : `El nodo ${s.node} recibe una parte`,
+    entry: s.from ? `El nodo ${s.from} asigna una parte al ${s.node}` : `El nodo ${s.node} recibirá una parte`,
     caption: `Se confirma el plan, que asigna particiones al nodo ${s.node}.`,
   }),
 };

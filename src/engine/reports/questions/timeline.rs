@@ -36,8 +36,7 @@ pub(crate) struct Timeline {
     replies: Vec<Reply>,
     sides: Sides,
     has_elections: bool,
-    /// Each node's own incarnation right after the latest command.
-    incarnations: Vec<u32>,
+    since_command: rule::SinceCommand,
     /// How many messages had been sent before the latest command.
     sent_before: u64,
     /// The state before the current command. Set only while a command runs.
@@ -152,7 +151,7 @@ impl Timeline {
             rule: None,
             has_rules: rule::has_rules(world),
         };
-        Questions { rule: rule::deciding(world, &report, &self.incarnations), ..report }
+        Questions { rule: rule::deciding(world, &report, &self.since_command), ..report }
     }
 
     pub(super) fn story(&self, world: &dyn World) -> Story {
@@ -223,7 +222,9 @@ impl Timeline {
         }
         if self.before.is_some() {
             self.survey_cluster(world);
-            self.incarnations = rule::incarnations(world);
+            self.since_command = rule::SinceCommand::new(world);
+        } else if activity.is_local {
+            self.since_command.observe(world, activity.node);
         }
         // Skip the questions that this handler cannot affect. With several updates spreading, most handlers concern
         // only one.

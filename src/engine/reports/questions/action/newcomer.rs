@@ -24,12 +24,22 @@ impl Newcomer {
             blocker: None,
             has_own_seed: world.mechanisms().seeds.is_some_and(|seeds| !seeds.contains(&contact)),
             commit: None,
+            members_awaited: None,
         })
     }
 
     /// Records the new node's progress. Must be called after each handler.
     pub(crate) fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         let now = Some(micros(world.now()));
+        if self.awaits_ring
+            && activity.is_local
+            && activity.node != self.node
+            && let Some(plan) = world.join_plan(activity.node, self.node)
+            && plan.claimant == activity.node
+            && !plan.is_committed
+        {
+            self.members_awaited = Some(plan.required);
+        }
         if self.awaits_ring && activity.node == self.node {
             if !activity.replies.is_empty() {
                 self.replied_at = now;
@@ -60,7 +70,7 @@ impl Newcomer {
 /// Returns the message that a new node has just handled, if it confirms the commit of its join.
 fn commit_in(world: &dyn World, activity: &Activity<'_>) -> Option<JoinCommit> {
     let Input::Message(message) = (activity.input)() else { return None };
-    let plan = world.join_plan(message.from, activity.node).filter(|plan| plan.confirmed == plan.required)?;
+    let plan = world.join_plan(message.from, activity.node).filter(|plan| plan.is_committed && plan.share > 0.0)?;
     let is_accepted = activity.replies.iter().any(|(_, text)| world.reply_kind("commit", text) == ReplyKind::Answer);
     is_accepted.then(|| JoinCommit {
         claimant: message.from,

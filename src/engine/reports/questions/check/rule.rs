@@ -24,16 +24,36 @@ pub(crate) fn has_rules(world: &dyn World) -> bool {
         || world.join_plan(first, first).is_some()
 }
 
+/// What a rule needs to know about the time since the latest command.
+#[derive(Clone, Default)]
+pub(crate) struct SinceCommand {
+    /// The [`incarnations`] right after the command.
+    incarnations: Vec<u32>,
+    /// Whether some node's queue has been too long for an ack.
+    had_late_queue: bool,
+}
+
+impl SinceCommand {
+    pub fn new(world: &dyn World) -> Self {
+        Self { incarnations: incarnations(world), had_late_queue: false }
+    }
+
+    /// Looks at a node whose handler has just run.
+    pub fn observe(&mut self, world: &dyn World, node: NodeId) {
+        self.had_late_queue |= world.probe_deadline().is_some_and(|deadline| world.link_wait(node) > deadline);
+    }
+}
+
 /// Returns each node's own incarnation, or nothing if nodes do not refute accusations.
-pub(crate) fn incarnations(world: &dyn World) -> Vec<u32> {
+fn incarnations(world: &dyn World) -> Vec<u32> {
     if world.mechanisms().retransmit_limit.is_none() {
         return Vec::new();
     }
     world.nodes().map(|node| world.member_version(node, node).unwrap_or_default()).collect()
 }
 
-/// Returns the rule behind `report`. `earlier` holds the [`incarnations`] right after the latest command.
-pub(crate) fn deciding(world: &dyn World, report: &Questions, earlier: &[u32]) -> Option<Rule> {
+/// Returns the rule behind `report`.
+pub(crate) fn deciding(world: &dyn World, report: &Questions, since: &SinceCommand) -> Option<Rule> {
     match report.unavailability[..] {
         [] => {}
         [Unavailability::Uncovered] => return Some(Rule::Uncovered),
@@ -42,14 +62,20 @@ pub(crate) fn deciding(world: &dyn World, report: &Questions, earlier: &[u32]) -
     }
     let mechanisms = world.mechanisms();
     if let Some(rolling) = &report.rolling {
-        return storm(world, rolling, mechanisms.retransmit_limit?);
+        return storm(world, rolling, mechanisms.retransmit_limit?, since);
     }
     let question = report.questions.first().filter(|_| report.lookup.is_none())?;
-    match (question.kind, question.newcomer) {
-        (QuestionKind::Update, _) => pull(world, question, &mechanisms).or_else(|| last_writer(world)),
-        (QuestionKind::Dead | QuestionKind::Split, _) if mechanisms.has_confirmations => confirmations(world, question),
-        (QuestionKind::Back, Some(newcomer)) => ring_agreement(world, newcomer),
-        (QuestionKind::Back | QuestionKind::Members, _) if !earlier.is_empty() => reunion(world, question, earlier),
+    // A later action, such as a restart, may be what lets a join go on.
+    let pending_join = || report.questions.iter().find_map(|one| one.newcomer.filter(|newcomer| newcomer.awaits_ring));
+    if let Some(rule) = question.newcomer.or_else(pending_join).and_then(|newcomer| ring_agreement(world, newcomer)) {
+        return Some(rule);
+    }
+    match question.kind {
+        QuestionKind::Update => last_writer(world, &mechanisms).or_else(|| pull(world, question, &mechanisms)),
+        QuestionKind::Dead | QuestionKind::Split if mechanisms.has_confirmations => confirmations(world, question),
+        QuestionKind::Back | QuestionKind::Members if mechanisms.retransmit_limit.is_some() => {
+            reunion(world, question, &since.incarnations)
+        }
         _ => None,
     }
 }
@@ -68,8 +94,11 @@ fn pull(world: &dyn World, question: &ActionQuestion, mechanisms: &Mechanisms) -
     Some(if mechanisms.is_push_pull { Rule::PushPull { fanout } } else { Rule::Pull { fanout, spreaders, value } })
 }
 
-fn last_writer(world: &dyn World) -> Option<Rule> {
-    (merge_rule(world) == Some("last-writer") && world.tally().latest().is_some()).then_some(Rule::LastWriter)
+fn last_writer(world: &dyn World, mechanisms: &Mechanisms) -> Option<Rule> {
+    // Until two writes compete, a rumor's own rules explain more.
+    let has_other_rule = mechanisms.pull_fanout.is_some() || world.stop_rule().is_some();
+    let min_writes = if has_other_rule { 2 } else { 1 };
+    (merge_rule(world) == Some("last-writer") && world.tally().order().len() >= min_writes).then_some(Rule::LastWriter)
 }
 
 fn confirmations(world: &dyn World, question: &ActionQuestion) -> Option<Rule> {
@@ -85,18 +114,22 @@ fn reunion(world: &dyn World, question: &ActionQuestion, earlier: &[u32]) -> Opt
     incarnations(world).iter().zip(earlier).any(|(now, before)| now > before).then_some(Rule::Refutation)
 }
 
-fn storm(world: &dyn World, rolling: &RollingProgress, limit: u32) -> Option<Rule> {
+fn storm(world: &dyn World, rolling: &RollingProgress, limit: u32, since: &SinceCommand) -> Option<Rule> {
     if !has_limited_links(world) {
         return None;
     }
     if micros(world.now()) < rolling.end + REJOIN_MICROS {
         return Some(Rule::Relearning { limit });
     }
-    (!rolling.victims.is_empty() || late_queues(world) > Some(0)).then_some(Rule::LateAcks)
+    // Packet loss has victims too.
+    (since.had_late_queue && !rolling.victims.is_empty() || late_queues(world) > Some(0)).then_some(Rule::LateAcks)
 }
 
-fn ring_agreement(world: &dyn World, Newcomer { node, contact, .. }: Newcomer) -> Option<Rule> {
+fn ring_agreement(world: &dyn World, Newcomer { node, contact, members_awaited, .. }: Newcomer) -> Option<Rule> {
     let claimant = world.join_plan(contact, node)?.claimant;
     let plan = world.join_plan(claimant, node).filter(|plan| plan.claimant == claimant && plan.required > 1)?;
-    Some(Rule::RingAgreement { claimant, node, required: plan.required, confirmed: plan.confirmed })
+    // The commit can add or remove other members too.
+    let (required, confirmed) =
+        if plan.is_committed { (members_awaited?, members_awaited?) } else { (plan.required, plan.confirmed) };
+    Some(Rule::RingAgreement { claimant, node, required, confirmed })
 }

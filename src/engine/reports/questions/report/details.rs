@@ -120,8 +120,11 @@ pub struct Newcomer {
     pub blocker: Option<NodeId>,
     /// Whether `contact` is none of the cluster's seed nodes, but serves as the new node's own.
     pub has_own_seed: bool,
-    /// The reply with which the claimant confirmed the new node's commit.
+    /// The reply with which the claimant assigned the new node a share. `None` if earlier transfers delayed that.
     pub commit: Option<JoinCommit>,
+    /// How many members had to see the join before the claimant would commit it.
+    #[serde(skip)]
+    pub(crate) members_awaited: Option<u32>,
 }
 
 /// The claimant's reply to a successful commit. Times are in microseconds.
@@ -134,8 +137,7 @@ pub struct JoinCommit {
     pub kind: u8,
     pub sent: f64,
     pub arrives: f64,
-    /// The fraction of the ring that the claimant has assigned to the new node. It is 0 if earlier transfers must
-    /// finish first.
+    /// The fraction of the ring that the claimant has assigned to the new node.
     pub share: f64,
 }
 
