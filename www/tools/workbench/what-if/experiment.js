@@ -177,7 +177,7 @@ export class Experiment {
   async accept(offer) {
     const app = this.#app;
     const { run, done } = app;
-    const { change, measurement } = this;
+    const { change, measurement, canUndo } = this;
     const now = Math.max(Math.ceil(run.shown.now), run.acts.at(-1)?.at ?? 0);
     const navigation = app.currentNavigation();
     const previous = measurement?.previous ?? done;
@@ -191,7 +191,7 @@ export class Experiment {
     if (navigation.aborted) return;
     const next = change && { ...change, before, skipped: [], script: null, follows: false, isSeen: false };
     // After a change, there is a way back already, but what the new run lacks must stay within reach.
-    const isDetour = !change || run.history.branches.length > 0 || dropped.length > 0 || offer.settings.length > 0;
+    const isDetour = !canUndo || run.history.branches.length > 0 || dropped.length > 0 || offer.settings.length > 0;
     await this.#replay({ ...after, changed: done.changed }, next, { isDetour, from: start, offer });
     if (this.accepted?.schedule === 'concurrent-writes') this.#announceWrites(offer);
   }
@@ -215,10 +215,11 @@ export class Experiment {
    */
   async #replay(setup, change, { isDetour, from, offer }) {
     const { session, run } = this.#app;
+    const canUndo = this.canUndo || change !== null;
     if (!(await this.#app.open(setup, { owner: session.activity, paused: true, isDetour }))) return;
     session.leaveScript();
     session.pause();
-    this.reset(change);
+    this.reset(change, canUndo);
     this.accepted = offer ?? null;
     // Nothing happens before the first command, except where nodes work on an estimate from the start.
     const start = from ?? (run.shown.estimates.length > 0 ? 0 : (run.acts[0]?.at ?? 0));

@@ -1,0 +1,25 @@
+// Changes of settings in What if and the workbench, on the real App.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { openingAt } from '../../../www/session/opening.js';
+import { commandedSettings } from '../../../www/session/setup.js';
+import { mainFields } from '../../../www/tools/workbench/what-if/controls.js';
+import { app, frame, open, press } from '../app/app.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const openScenario = (text) => open(glue.parse_scenario(`gossip 8; seed 1; ${text}`));
+
+test('What if can undo a change after a first action and an accepted offer', async () => {
+  await openScenario('protocol dynamo; nodes 6');
+  await press('whatIf');
+  await press('trySetting', 'nodes', '7');
+  await press('kill');
+  for (let i = 0; i < 50 && !app.gate.can('acceptOffer'); i++) await frame();
+  await press('acceptOffer');
+  await press('closeWhatIf');
+  assert.ok(app.run.acts.some(({ verb }) => verb === 'put'));
+  assert.ok(app.gate.can('undoChange'));
+  assert.equal(Number(app.origin.setup.nodes), 6);
+});
