@@ -1,4 +1,5 @@
 /** The captions that the protocol on screen declares, chosen by the settings in effect. */
+import { settingsAt } from '../engine/acts.js';
 import { translated } from '../words/words.js';
 
 /** @typedef {Pick<import('../app.js').App, 'run' | 'protocol' | 'knob'>} Context */
@@ -8,14 +9,7 @@ import { translated } from '../words/words.js';
  * @param {Context} app
  * @param {string} name
  */
-export function settingNow(app, name) {
-  const { acts, shown } = app.run;
-  const prefix = `set ${name} `;
-  return (
-    acts.findLast(({ at, text }) => at <= shown.now && text.startsWith(prefix))?.text.slice(prefix.length) ??
-    app.knob(name)
-  );
-}
+export const settingNow = (app, name) => settingsAt(app.run.acts, app.run.shown.now)[name] ?? app.knob(name);
 
 /**
  * Returns the protocol's caption for a phase of the run; empty if it has none that holds.

@@ -54,3 +54,18 @@ export function namesOf(nodes) {
  * @param {number} now
  */
 export const lastActionAt = (acts, now) => acts.findLast(({ at }) => at <= now)?.at ?? 0;
+
+/**
+ * Returns the value that commands have last given each setting. Only `anti-entropy` can do without `set`: the commands
+ * `clock` and `drop` have nothing to do with the settings of those names.
+ * @param {readonly Pick<Act, 'at' | 'text'>[]} acts
+ * @param {number} [until] Later commands are ignored.
+ * @returns {Record<string, string>}
+ */
+export function settingsAt(acts, until = Infinity) {
+  const entries = acts.flatMap(({ at, text }) => {
+    const match = /^set\s+(\S+)\s+(.+)$/.exec(text) ?? /^(anti-entropy)\s+(.+)$/.exec(text);
+    return match && at <= until ? [match.slice(1)] : [];
+  });
+  return Object.fromEntries(entries);
+}

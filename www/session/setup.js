@@ -4,6 +4,7 @@
  * `setup.changed` records which settings are the user's, so that a change survives a size or shape whose preset happens
  * to have the same value. A link, file or lesson has no such record: its changes are whatever differs from the preset.
  */
+import { settingsAt } from '../engine/acts.js';
 import { isSameValue } from '../engine/amount.js';
 import { withoutNames } from '../engine/node-names.js';
 import { isLocked as isLockedByLink } from './allowed.js';
@@ -61,16 +62,13 @@ const filtered = (values, keeps) => Object.fromEntries(Object.entries(values).fi
 const differs = (values, name, value) => !(name in values && isSameValue(values[name], value));
 
 /**
- * Returns the values that commands have given settings so far.
+ * Returns the settings that commands have changed so far, and that a new run keeps: not the anti-entropy switch.
  * @param {Pick<import('./run.js').Run, 'acts' | 'clock'>} run
  * @returns {Values}
  */
 export function commandedSettings({ acts, clock }) {
-  const commanded = acts.flatMap(({ at, text }) => {
-    const [, knob, value] = /^set (\S+) (.+)$/.exec(text) ?? [];
-    return knob && at <= clock ? [[knob, value]] : [];
-  });
-  return Object.fromEntries(commanded);
+  const { 'anti-entropy': _, ...kept } = settingsAt(acts, clock);
+  return kept;
 }
 
 /**

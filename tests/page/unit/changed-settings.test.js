@@ -23,3 +23,9 @@ test('What if can undo a change after a first action and an accepted offer', asy
   assert.ok(app.gate.can('undoChange'));
   assert.equal(Number(app.origin.setup.nodes), 6);
 });
+
+test('the command `clock` leaves the setting of that name alone', async () => {
+  await open(openingAt(6));
+  await app.command('clock 2 +5s', '');
+  assert.ok(mainFields(app).find(({ name }) => name === 'latency').isIgnored);
+});

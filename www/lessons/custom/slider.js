@@ -1,4 +1,5 @@
 /** The `slider` line of a Markdown lesson: `slider loss 0% 25% 50%`. */
+import { settingsAt } from '../../engine/acts.js';
 import { translated, words } from '../../words/words.js';
 import { variedScript } from '../variation.js';
 import { neverHappens } from './outcome.js';
@@ -49,10 +50,7 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
   }
   const override = steps
     .flatMap(({ commands }) => commands)
-    .find(
-      (command) =>
-        command.text.split(/\s+/, 2).join(' ') === `set ${setting}` || command.text.startsWith(`${setting} `),
-    );
+    .find(({ text }) => setting in settingsAt([{ at: 0, text }]));
   if (override) mistakes[outcomes.size === 1 ? 'doubt' : 'warn'](line, errors.sliderOverridden(setting, override.line));
   else if (outcomes.size === 1) mistakes.warn(line, words.lessonWarnings.sliderSame(setting));
   return slider;

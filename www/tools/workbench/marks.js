@@ -65,12 +65,3 @@ export const lastBefore = (acts, at) => acts.findLast((act) => act.at <= at);
 export function nextAct(acts, at, direction) {
   return direction < 0 ? acts.findLast((act) => act.at < at) : acts.find((act) => act.at > at);
 }
-
-/**
- * What a knob was set to last, up to a moment; undefined if it still is as the run began.
- * @param {Act[]} acts @param {string} knob @param {number} at
- */
-export function lastSet(acts, knob, at) {
-  const start = `set ${knob} `;
-  return acts.findLast((act) => act.at <= at && act.text.startsWith(start))?.text.slice(start.length);
-}

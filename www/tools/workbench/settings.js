@@ -3,9 +3,8 @@
  * cannot disagree. What may change at once does; the rest waits for New run, which then stands out.
  */
 import { shapeOf } from '../../engine/network.js';
-import { changeSetup, usesRounds } from '../../session/setup.js';
+import { changeSetup, commandedSettings, usesRounds } from '../../session/setup.js';
 import { shortLabel, translated, words } from '../../words/words.js';
-import { lastSet } from './marks.js';
 
 /** @import { App } from '../../app.js' */
 /** @import { Knob, Problem, Setup } from '../../engine/types.js' */
@@ -135,10 +134,7 @@ export class Settings {
   #nextWithout(omitted) {
     const { setup, run } = this.#app;
     const { knobs, name: protocol } = this.#protocol;
-    const commanded = knobs.flatMap(({ name }) => {
-      const value = run.shown && name !== ELSEWHERE && lastSet(run.acts, name, run.clock);
-      return value ? [[name, value]] : [];
-    });
+    const commanded = Object.entries(commandedSettings(run));
     const wanted = [...this.#wanted].filter(([name]) => name !== omitted && name !== 'protocol');
     const carried = protocol === setup.protocol ? commanded : [['protocol', protocol]];
     const choices = Object.fromEntries([...carried, ...wanted]);

@@ -1,4 +1,5 @@
 /** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
+import { settingsAt } from '../../../engine/acts.js';
 import { amountOf } from '../../../engine/amount.js';
 import { isLocked } from '../../../session/allowed.js';
 import { usesRounds } from '../../../session/setup.js';
@@ -76,11 +77,7 @@ export const mainValues = ({ name, steps, choices }) =>
  * @param {Pick<import('../../../app.js').App, 'run' | 'protocol' | 'setup' | 'catalog'>} app
  */
 export function mainFields({ run, protocol, setup, catalog }) {
-  const commanded = protocol.knobs.flatMap(({ name }) => {
-    const value = commandedValue(run.acts, name, run.shown.now);
-    return value === undefined ? [] : [[name, value]];
-  });
-  const knobs = { ...setup.knobs, ...Object.fromEntries(commanded) };
+  const knobs = { ...setup.knobs, ...settingsAt(run.acts, run.shown.now) };
   const hasGrown = run.shown.nodes > Number(setup.nodes);
   return controlsOf(catalog, { ...setup, knobs }, protocol).map((field) => {
     // The field keeps its place, or the step from four nodes to five would move “+” from under the pointer.
@@ -100,17 +97,6 @@ export function protocolField({ protocol, setup, catalog }, offered) {
   const all = listed.some(({ name }) => name === setup.protocol) ? listed : [protocol, ...listed];
   const choices = all.map((one) => ({ name: one.name, label: shortLabel(one) }));
   return { ...BLANK, name: 'protocol', label: words.settings.labels.protocol, value: setup.protocol, choices };
-}
-
-/**
- * Returns the value that a command last gave a setting, up to a moment. `anti-entropy` has a command of its own.
- * @param {import('../../../engine/acts.js').Act[]} acts
- * @param {string} name
- * @param {number} until
- */
-export function commandedValue(acts, name, until) {
-  const texts = acts.filter(({ at }) => at <= until).map(({ text }) => text.replace(/^set /, ''));
-  return texts.findLast((text) => text.startsWith(`${name} `))?.slice(name.length + 1);
 }
 
 /**

@@ -1,10 +1,9 @@
 /** One change of a setting: replays the run's commands with it, and has both values measured. */
-import { readAct } from '../../../engine/acts.js';
+import { readAct, settingsAt } from '../../../engine/acts.js';
 import { isSameValue } from '../../../engine/amount.js';
 import { ignoreAbort } from '../../../engine/pool.js';
 import { changeSetup } from '../../../session/setup.js';
 import { words } from '../../../words/words.js';
-import { commandedValue } from './controls.js';
 import { Measurement, SampleCache } from './measurement.js';
 
 /** @import { App } from '../../../app.js' */
@@ -31,8 +30,9 @@ import { Measurement, SampleCache } from './measurement.js';
  * Returns the value that the last of these commands gives a setting, if any does.
  * @param {string[]} commands With their times.
  * @param {string} name
+ * @returns {string | undefined}
  */
-const finalValue = (commands, name) => commandedValue(commands.map(readAct), name, Infinity);
+const finalValue = (commands, name) => settingsAt(commands.map(readAct))[name];
 
 /** @param {Setup} setup */
 const clockOf = ({ knobs }) => knobs.clock ?? 'timers';
