@@ -29,3 +29,18 @@ test('the command `clock` leaves the setting of that name alone', async () => {
   await app.command('clock 2 +5s', '');
   assert.ok(mainFields(app).find(({ name }) => name === 'latency').isIgnored);
 });
+
+test('the workbench loses no step, however soon the next one comes', async () => {
+  await app.press('workbench');
+  // The engine answers in microtasks, so each gap puts the next click at another point of the previous change.
+  for (const gap of [0, 3, 10, 20, 40, 80]) {
+    await openScenario('protocol swim; nodes 4');
+    for (const name of ['nodes', 'loss', 'nodes', 'loss']) {
+      document.querySelector(`#set-${name} + button`).click();
+      for (let i = 0; i < gap; i++) await null;
+    }
+    await frame();
+    const { loss } = { ...app.setup.knobs, ...commandedSettings(app.run) };
+    assert.deepEqual([app.run.shown.nodes, loss], [6, '10%'], `${gap} microtasks apart`);
+  }
+});

@@ -3,6 +3,7 @@
  * cannot disagree. What may change at once does; the rest waits for New run, which then stands out.
  */
 import { shapeOf } from '../../engine/network.js';
+import { Queue } from '../../session/queue.js';
 import { changeSetup, commandedSettings, usesRounds } from '../../session/setup.js';
 import { shortLabel, translated, words } from '../../words/words.js';
 
@@ -43,10 +44,17 @@ export class Settings {
   /** The names of the settings whose change started the run on screen; '' if something else started it. */
   #startedBy = '';
   /**
-   * Set while a submitted run opens. Resolves to false if the user has gone elsewhere meanwhile.
+   * Set while a submitted run is checked and opened.
    * @type {Promise<boolean> | null}
    */
   #opening = null;
+  /** Applies one change at a time, because each builds on the run that the previous one left. */
+  #queue = new Queue();
+  /**
+   * The latest value of each setting in that queue. Its field shows it, so that another click steps on from there.
+   * @type {Map<string, { value: string }>}
+   */
+  #queued = new Map();
 
   /** @param {App} app */
   constructor(app) {
@@ -55,6 +63,7 @@ export class Settings {
 
   /** Another run is on screen, and the settings are those of it. */
   forget() {
+    if (!this.#opening) this.#queued.clear();
     this.#wanted.clear();
     this.#startedBy = '';
     this.#problems = [];
@@ -114,7 +123,7 @@ export class Settings {
 
   /** @param {Omit<Field, 'problem'>} field @returns {Field} */
   #field(field) {
-    const value = this.#wanted.get(field.name) ?? field.value;
+    const value = this.#queued.get(field.name)?.value ?? this.#wanted.get(field.name) ?? field.value;
     // One reminder is enough: it goes under the first setting that the run on screen does not use yet.
     const [first] = this.#wanted.has('protocol') ? ['protocol'] : this.#wanted.keys();
     const note = field.name === first && !this.#isUntouched ? words.settings.waits : '';
@@ -146,8 +155,26 @@ export class Settings {
 
   /** Somebody wrote or chose a value. @param {string} name @param {string} value */
   async change(name, value) {
-    // A new run clears the waiting changes, so this one must come after it.
-    if (this.#opening && !(await this.#opening)) return;
+    const entry = { value };
+    const isCurrent = () => this.#queued.get(name) === entry;
+    this.#queued.set(name, entry);
+    try {
+      await this.#queue.add(name, async () => {
+        // A new run clears the waiting changes, so this one must come after it.
+        if (this.#opening) await this.#opening;
+        if (isCurrent()) await this.#apply(name, value);
+      });
+    } finally {
+      if (isCurrent()) this.#queued.delete(name);
+      this.#app.refresh();
+    }
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} value
+   */
+  async #apply(name, value) {
     // The catalog's lists are only an example of the syntax.
     if (name === 'topology' && shapeOf(value) === 'lists') {
       this.#wanted.delete(name);
@@ -167,7 +194,6 @@ export class Settings {
       this.#wanted.delete(name);
       await this.#app.press('set', knob, value.trim());
     } else if (this.#problems.length === 0 && this.isPending) await this.#begin();
-    this.#app.refresh();
   }
 
   /**
@@ -177,7 +203,8 @@ export class Settings {
   async #check(setup) {
     const navigation = this.#app.currentNavigation();
     const problems = await this.#app.client.ask('check', setup);
-    if (!navigation.aborted) this.#problems = problems;
+    if (navigation.aborted) this.#queued.clear();
+    else this.#problems = problems;
     return !navigation.aborted;
   }
 
@@ -202,17 +229,22 @@ export class Settings {
    * @param {Partial<Setup>} [changes]
    * @returns {Promise<boolean>}
    */
-  async submit(changes) {
-    const next = { ...this.#next, ...changes };
+  submit(changes) {
+    this.#opening = this.#open({ ...this.#next, ...changes }).finally(() => {
+      this.#opening = null;
+    });
+    return this.#opening;
+  }
+
+  /** @param {Setup} next */
+  async #open(next) {
     if (!(await this.#check(next))) return true;
     if (this.#problems.length > 0) return false;
     const changed = [...this.#wanted.keys()].join();
     // Stepping through a setting's values is one detour, or it would push earlier runs out of the history.
     const isNextStep = changed !== '' && changed === this.#startedBy && !this.#hasHistory;
-    this.#opening = this.#app.fresh(next, !isNextStep).finally(() => {
-      this.#opening = null;
-    });
-    if (await this.#opening) this.#startedBy = changed;
+    if (await this.#app.fresh(next, !isNextStep)) this.#startedBy = changed;
+    else this.#queued.clear();
     return true;
   }
 

@@ -257,15 +257,24 @@ export class Workbench {
     if (name === 'color') Object.assign(view, { color: value, eyes: 0 });
     else if (name === 'arrange') view.arrange = value;
     else if (name === 'speed') return this.#app.press('speed', Number(value));
-    else return this.#settings.change(name, value);
+    else this.#changeSetting(name, value);
     return this.#app.refresh();
   }
+
+  /**
+   * Paints at once, because − and + step from the value that was painted last.
+   * @type {import('./fields.js').Change}
+   */
+  #changeSetting = (name, value) => {
+    this.#settings.change(name, value);
+    this.paint();
+  };
 
   #allSettings() {
     const settings = this.#settings;
     return html`<button type="button" class="button small back" @click=${() => this.#showSettings(false)}>${words.workbench.mainSettings}</button>
       <div><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>
-      ${formOf(settings.fields, (name, value) => settings.change(name, value), () => settings.roll())}</div>`;
+      ${formOf(settings.fields, this.#changeSetting, () => settings.roll())}</div>`;
   }
 
   /** Whatever would do something now and has no button elsewhere: first what changes the cluster. */
