@@ -27,7 +27,7 @@ export const usesRounds = ({ clock }) => clock === 'rounds' || clock === 'sweep'
  * @param {readonly Knob[]} knobs
  * @returns {Values}
  */
-const declaredPresetOf = (knobs) =>
+export const declaredPresetOf = (knobs) =>
   Object.fromEntries(knobs.flatMap(({ name, preset }) => (preset === undefined ? [] : [[name, preset]])));
 
 /**

@@ -194,12 +194,17 @@ test('Compare keeps a stop rule with the user’s own k in another shape', () =>
   assert.equal(varied(openingAt(50), 'topology', 'ring', catalog).knobs.stop, undefined);
 });
 
-test('Compare and What if’s Protocol apply no other system’s preset', async () => {
+test('Compare and What if’s Protocol do not apply the opening’s settings', async () => {
   const setup = glue.parse_scenario('gossip 6; protocol anti-entropy; nodes 50; set loss 10%');
   const app = appWith(setup);
   await whatIf(app, 'protocol', 'rumor');
   assert.deepEqual(app.setup.knobs, { loss: '10%' });
   assert.deepEqual(varied(setup, 'protocol', 'rumor', catalog).knobs, { loss: '10%' });
+});
+
+test('Compare gives the other system the preset that it declares', () => {
+  const setup = glue.parse_scenario('gossip 8; protocol riak; nodes 8; set loss 10%');
+  assert.deepEqual(varied(setup, 'protocol', 'dynamo', catalog).knobs, { loss: '10%', 'retry-interval': '1s' });
 });
 
 test('a declared preset comes with choosing the system, and leaves links and their titles alone', async () => {

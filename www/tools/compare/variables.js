@@ -1,5 +1,5 @@
 /** What can differ between two compared runs: the protocol, size, topology, seed, or any knob. */
-import { reshapedToCompare } from '../../session/setup.js';
+import { declaredPresetOf, reshapedToCompare } from '../../session/setup.js';
 import { words } from '../../words/words.js';
 
 /** @import { Catalog, Knob, Setup } from '../../engine/types.js' */
@@ -46,7 +46,7 @@ export function variablesOf({ setup, knobs, catalog }) {
 }
 
 /**
- * Returns the setup with one variable changed. Another protocol keeps the knobs that it also has.
+ * Returns the setup with one variable changed. Another protocol gets its declared preset, and keeps shared knobs.
  * @param {Setup} setup
  * @param {string} name
  * @param {string} value
@@ -65,5 +65,5 @@ export function varied(setup, name, value, catalog) {
     known.some((knob) => knob.name === key && (knob.kind !== 'choice' || knob.choices.includes(setting))),
   );
   const { program: _, ...rest } = setup;
-  return { ...rest, protocol: value, knobs: Object.fromEntries(shared) };
+  return { ...rest, protocol: value, knobs: { ...declaredPresetOf(known), ...Object.fromEntries(shared) } };
 }
