@@ -20,6 +20,8 @@ export function restartableInTime({ run: { shown }, stage }) {
   if (!shown.rumor?.is_active || !stage?.scene || !dotsIn(stage.scene)) return 0;
   const { state, rumor, questions } = shown;
   const sides = questions?.questions[0]?.side_of ?? [];
+  // The engine reports who can reach whom only for a full mesh that is whole or partitioned.
+  if (shown.network || (shown.cut && sides.length === 0)) return 0;
   // Once nobody is spreading, the last messages may have come from any node that has the update.
   const isSource = (/** @type {number} */ bits) => (rumor.spreaders > 0 ? isSending(bits) : bits & NODE.KNOWS);
   const isInReach = (/** @type {number} */ index) =>

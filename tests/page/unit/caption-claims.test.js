@@ -1,0 +1,32 @@
+// Captions on the real App claim only what holds, and a screen reader hears their final counts.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { restartableInTime } from '../../../www/captions/stop-rule.js';
+import { words } from '../../../www/words/words.js';
+import { app, caption, frame, open, press } from '../app/app.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const openScenario = (text) => open(glue.parse_scenario(`gossip 8; seed 1; ${text}`));
+const spoken = () => document.getElementById('spoken-caption').textContent;
+
+async function seek(seconds) {
+  app.session.pause();
+  await app.run.seek(seconds * 1e6);
+  await frame();
+}
+
+test('no restart is offered to a node that the remaining sends may not reach', async () => {
+  const offers = {
+    'at 0s kill 1': 1,
+    'topology line; at 0s cut 1 | 2; at 0s kill 1': 0,
+    'topology line; at 0s kill 1-2': 0,
+    'at 0s cut 2-4 > 1; at 0s kill 1': 0,
+  };
+  for (const [faults, node] of Object.entries(offers)) {
+    await openScenario(`nodes 4; set stop sends; set k 7; ${faults}; at 1s inject 4 pizza`);
+    await seek(6);
+    assert.equal(restartableInTime(app), node, faults);
+  }
+});
