@@ -30,3 +30,13 @@ test('no restart is offered to a node that the remaining sends may not reach', a
     assert.equal(restartableInTime(app), node, faults);
   }
 });
+
+test('an action in the past names no timeline, which free play hides', async () => {
+  await openScenario('nodes 12; at 0s inject 1 pizza; at 3s kill 2');
+  await seek(4);
+  await seek(2);
+  await press('strike', 1);
+  await frame();
+  assert.match(caption(), /previous branch/);
+  assert.doesNotMatch(caption(), /timeline/);
+});
