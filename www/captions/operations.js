@@ -9,6 +9,8 @@ import { words } from '../words/words.js';
 
 /** False deaths follow the last restart by a suspicion's timeout, so the result waits this long. */
 export const AFTERMATH_US = 30e6;
+/** Even a slow restart delays the queues of the contact and of the latest nodes to return. */
+const MAX_LATE_WITHOUT_STORM = 3;
 
 /**
  * Returns the pace to compare the rolling restart on screen with, and the name of its button.
@@ -36,9 +38,11 @@ function rollingScene({ run: { shown }, view }, { start, end, gap, victims }) {
     return { text: result, topic: `${topic} result`, button: offersOtherPace ? 'otherPace' : undefined };
   }
   const queues = shown.load?.queues;
-  const isLate = queues && missesDeadline(queues, queues.longest);
-  if (isLate && victims.length > 0) return { text: say.storm, topic: `${topic} storm` };
-  return { text: result, topic: `${topic} over` };
+  const late = queues?.waits.filter((wait) => missesDeadline(queues, wait)).length ?? 0;
+  if (late > MAX_LATE_WITHOUT_STORM && victims.length > 0) return { text: say.storm, topic: `${topic} storm` };
+  // Each topic is spoken once, so the count is spoken again when the queues have drained.
+  const isDrained = !queues || !missesDeadline(queues, queues.longest);
+  return { text: result, topic: `${topic} ${isDrained ? 'drained' : 'over'}` };
 }
 
 /** @param {Lookup} lookup */

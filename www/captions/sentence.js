@@ -145,7 +145,7 @@ export class Sentence {
       line.show(caption.text, isReworded);
       this.#speech.say(caption, isReworded, (rumor?.is_active && rumor.send_limit) || 0);
       if (isReworded) this.#app.captionChanged();
-    }
+    } else this.#speech.sayIfNewTopic(caption);
     session.activity.markCaption?.(line.host);
     // Captions that follow one another share a size.
     line.fit(view.asks || (view.tellsOpening && run.acts.length > 0), () => view.step?.captions() ?? []);

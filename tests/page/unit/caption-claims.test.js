@@ -40,3 +40,24 @@ test('an action in the past names no timeline, which free play hides', async () 
   assert.match(caption(), /previous branch/);
   assert.doesNotMatch(caption(), /timeline/);
 });
+
+test('a storm’s count is spoken once the queues have drained, and again if it ends higher', async () => {
+  await openScenario('protocol serf; nodes 50; set contacts 1; set capacity 8000; at 5s rolling 4-50 1 100ms 80ms');
+  await seek(10);
+  await seek(18);
+  assert.equal(spoken(), words.load.rolling.storm);
+  await seek(26);
+  await seek(29);
+  assert.match(spoken(), /26 running nodes/);
+  await seek(35);
+  await seek(40);
+  assert.match(spoken(), /27 running nodes/);
+});
+
+test('a slow restart’s few late queues are not called a storm', async () => {
+  await openScenario('protocol consul; nodes 50; set contacts 1; set capacity 16000; at 5s rolling 4-50 1 2s 80ms');
+  await seek(98);
+  const { load, questions } = app.run.shown;
+  assert.ok(load.queues.longest > load.queues.probe_deadline && questions.rolling.victims.length > 0);
+  assert.match(caption(), /^The restarts took/);
+});
