@@ -40,6 +40,8 @@ export interface BaseSpec {
 /** What nodes hold and what messages carry. */
 export interface StateSpec extends BaseSpec {
   kind: 'state';
+  /** Says how many of the nodes are shown, unless all are. */
+  countsNodes?: boolean;
   /** Keeps only rows of these sections. */
   sections?: Row['section'][];
   /** Keeps only rows with these keys. */

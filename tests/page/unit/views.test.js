@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { KNOWS, LOOKS } from '../../../www/stage/colors.js';
 import { stepped } from '../../../www/tools/workbench/values.js';
 import { parseNodes } from '../../../www/views/focus.js';
+import { VIEW_KINDS } from '../../../www/views/kinds.js';
 import { layOut } from '../../../www/views/topology/graph-layout.js';
 import { withLinkToggled } from '../../../www/views/topology/link-editor.js';
 import { EXAMPLES } from '../views/examples.js';
@@ -234,4 +235,14 @@ test('a list of nodes is read whole or refused', () => {
 test('a stepper stays within its range', () => {
   const share = (value, direction) => stepped({ value, kind: 'share', range: [0, 1] }, direction);
   assert.deepEqual([share('0', -1), share('0.1', 1), share('98%', 1), share('x', 1)], [null, '15%', '100%', null]);
+});
+
+test('the State tab says when it shows only some nodes', async () => {
+  const spec = { kind: 'state', ...VIEW_KINDS.state.tab.spec({}), title: '' };
+  const noteAt = async (nodes) => {
+    const { texts } = await view(play(`protocol swim; nodes ${nodes}; at 1s kill 3`, 5), spec);
+    return texts.find((text) => text.startsWith('Showing'));
+  };
+  assert.equal(await noteAt(5), 'Showing 4 of 5 nodes');
+  assert.equal(await noteAt(4), undefined);
 });

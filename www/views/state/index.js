@@ -12,7 +12,7 @@ import { countRows, drawMerge } from './merge.js';
 /** @import { Card, MessageCard, NodeCard } from '../reports.js' */
 /** @import { Source, StateSpec, ViewKind } from '../types.js' */
 /** @typedef {MessageCard & { name: string }} NamedMessage */
-/** @typedef {{ cards: NodeCard[], messages: NamedMessage[], isSplit?: boolean }} StateData */
+/** @typedef {{ cards: NodeCard[], messages: NamedMessage[], isSplit?: boolean, total?: number }} StateData */
 
 const DEFAULT_NODES = 4;
 const MAX_NODES = 12;
@@ -206,7 +206,8 @@ export const stateView = {
   tab: {
     label: () => words.workbench.tabs.state,
     options: ['nodes'],
-    spec: ({ nodes, selected, message }) => (message && !nodes ? { message } : { nodes: nodes ?? selected }),
+    spec: ({ nodes, selected, message }) =>
+      message && !nodes ? { message } : { nodes: nodes ?? selected, countsNodes: true },
     isUntitled: true,
   },
   markdown: {},
@@ -236,13 +237,15 @@ export const stateView = {
       informed: !spec.neutral && shown.updates > 0 && (shown.state[card.node - 1] & NODE.KNOWS) !== 0,
     });
     const isSplit = cuts?.sides[nodes[0] - 1] !== cuts?.sides[nodes[1] - 1];
-    return { cards: cards.map(prepare), messages, isSplit };
+    return { cards: cards.map(prepare), messages, isSplit, total: shown.nodes };
   },
 
   draw(data, spec, { width, height }) {
     const say = words.views;
     const title = spec.title || say.stateOf(data.cards.length, list(data.cards.map(({ node }) => node)));
-    const head = heading(spec.title ?? title, width);
+    const { cards, total = 0 } = data;
+    const note = spec.countsNodes && cards.length < total ? say.someNodes(cards.length, total) : '';
+    const head = heading([spec.title ?? title, note].filter(Boolean).join(' · '), width);
     const key = drawLegend(data, spec, width);
     const room = height - head.height - key.height - 6;
     const content = drawCards(data, spec, width, room);

@@ -23,6 +23,8 @@ export default {
     delivered: 'zugestellt',
     lost: 'nicht zugestellt',
   },
+  /** @type {(shown: number, total: number) => string} */
+  someNodes: (shown, total) => `Auswahl: ${count(shown)} von ${count(total)} Knoten`,
   stateOf: (/** @type {number} */ total, /** @type {string} */ nodes) =>
     `Zustand ${total === 1 ? 'von' : 'der'} Knoten ${nodes}`,
   empty: 'keine Daten',

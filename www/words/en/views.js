@@ -23,6 +23,8 @@ export default {
     delivered: 'delivered',
     lost: 'not delivered',
   },
+  /** @type {(shown: number, total: number) => string} */
+  someNodes: (shown, total) => `Showing ${count(shown)} of ${count(total)} nodes`,
   stateOf: (/** @type {number} */ total, /** @type {string} */ nodes) =>
     `State of ${total === 1 ? 'node' : 'nodes'} ${nodes}`,
   empty: 'no data',

@@ -23,6 +23,8 @@ export default {
     delivered: 'entregado',
     lost: 'no entregado',
   },
+  /** @type {(shown: number, total: number) => string} */
+  someNodes: (shown, total) => `Selección: ${count(shown)} de ${count(total)} nodos`,
   stateOf: (/** @type {number} */ total, /** @type {string} */ nodes) =>
     `Estado ${total === 1 ? 'del nodo' : 'de los nodos'} ${nodes}`,
   empty: 'sin datos',
