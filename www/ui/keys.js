@@ -138,7 +138,9 @@ function canScroll(target, key) {
  * @param {string} key
  */
 function wants(target, key) {
-  const textEntry = 'dialog[open], select, textarea, input:not([type=range], [type=checkbox], [type=radio])';
+  // A screen reader's cursor can move the focus from a modal dialog to the body.
+  if (document.querySelector('dialog[open]')) return true;
+  const textEntry = 'select, textarea, input:not([type=range], [type=checkbox], [type=radio])';
   if (target.closest(textEntry)) return true;
   if (target.closest('[type=range], [type=radio]') && key.startsWith('Arrow')) return true;
   if (target.closest('[type=range]')) return key === 'Home' || key === 'End';

@@ -140,3 +140,12 @@ test('running clocks are silent, and the editor says how to leave it', async ({ 
   await expect(editor).toHaveAccessibleDescription(words.program.wayOut);
   await expect(page.locator('.moment output')).toHaveAttribute('aria-hidden', 'true');
 });
+
+test('a dialog keeps the keys after reading has moved the focus out of it', async ({ page }) => {
+  await openRun(page, 'nodes 4');
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.evaluate(() => document.activeElement.blur());
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
