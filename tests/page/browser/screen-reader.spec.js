@@ -149,3 +149,26 @@ test('a dialog keeps the keys after reading has moved the focus out of it', asyn
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
 });
+
+test('the stage has no empty groups or regions', async ({ page }) => {
+  await openRun(page, 'nodes 4');
+  const zones = page.getByRole('group', { name: words.stage.zones });
+  await expect(zones.or(page.getByRole('region', { name: words.sorted.name }))).toHaveCount(0);
+});
+
+test('a caption with a glossary term and a takeaway are each announced once', async ({ page }) => {
+  await speedUpClock(page);
+  await page.goto('index.html?lesson=tombstones');
+  await finishStep(page, stepOf('tombstones', 'first').key);
+  await page.evaluate(recordAnnouncements);
+  const expectAnnouncedOnce = async (step) => {
+    await page.locator('.lesson-marks button').nth(step.place).click();
+    await settled(page, step.key);
+    await expect(caption(page)).toHaveText(step.caption);
+    const text = await caption(page).textContent();
+    expect((await page.evaluate(() => window.announced)).filter((one) => one.includes(text))).toHaveLength(1);
+  };
+  await expectAnnouncedOnce(stepOf('tombstones', ({ name }) => name === 'delete'));
+  await expect(caption(page).locator('.term-mark')).toBeVisible();
+  await expectAnnouncedOnce(stepOf('tombstones', 'last'));
+});
