@@ -248,3 +248,13 @@ test('at 200% zoom, no button of the workbench is cut off', async ({ page }) => 
     buttons.map((button) => button.getBoundingClientRect()).filter(({ left, right }) => left < 0 || right > innerWidth);
   await expect.poll(() => page.locator('#deck .button').evaluateAll(cutOff)).toEqual([]);
 });
+
+test('a lesson’s legend and step marks stay visible when dark forced colors are turned on', async ({ page }) => {
+  await page.goto('index.html?lesson=kill-node-3');
+  await expect(page.locator('.lesson-legend li').first()).toBeVisible();
+  await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
+  const white = 'rgb(255, 255, 255)';
+  await expect(page.locator('.lesson-legend')).toHaveCSS('background-color', white);
+  const mark = page.locator('.lesson-marks .reached').first();
+  expect(await mark.evaluate((button) => getComputedStyle(button, '::before').backgroundColor)).toBe(white);
+});
