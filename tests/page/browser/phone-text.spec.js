@@ -3,7 +3,7 @@ import { addressOf } from '../../../www/lessons/address.js';
 import { COURSE } from '../../../www/lessons/course.js';
 import { AVAILABLE_LANGUAGES } from '../../../www/words/words.js';
 import { isSelected } from '../lessons/selected.js';
-import { expect, test } from './fixtures.js';
+import { expect, openRun, test } from './fixtures.js';
 import { settled } from './lesson.js';
 import { variant } from './sampling.js';
 import { recordCanvasText, textFaults } from './text-boxes.js';
@@ -54,3 +54,12 @@ for (const language of Object.keys(AVAILABLE_LANGUAGES)) {
     });
   }
 }
+
+test('the button that sorts a large cluster is between the caption and the stage', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openRun(page, 'nodes 1000\nset fanout 16\nat 0s inject 1 pizza');
+  const sort = await page.locator('[data-action=sort]').boundingBox();
+  const [caption, stage] = await Promise.all(['#sentence', '#stage'].map((id) => page.locator(id).boundingBox()));
+  expect(sort.y).toBeGreaterThanOrEqual(caption.y + caption.height - 1);
+  expect(sort.y + sort.height).toBeLessThanOrEqual(stage.y);
+});
