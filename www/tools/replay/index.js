@@ -25,7 +25,7 @@ function undoAction(name, place, keys) {
     can: (app) => next(app) !== undefined,
     name(app) {
       const gesture = next(app);
-      return gesture ? words.replay[name](labelOf(gesture, app.run.shown)) : name;
+      return gesture ? words.replay[name](labelOf(gesture, app.run.shown, app.protocol.knobs)) : name;
     },
     help: () => words.actions[name][1],
     async act(app) {
@@ -38,9 +38,8 @@ function undoAction(name, place, keys) {
         view.earlierThan = null;
         journal.rewind(Math.min(gesture.start, run.frame.now) - 1);
       }
-      app.say(
-        name === 'undo' && run.frame.now === gesture.start ? words.replay.undone(labelOf(gesture, run.shown)) : '',
-      );
+      const isUndone = name === 'undo' && run.frame.now === gesture.start;
+      app.say(isUndone ? words.replay.undone(labelOf(gesture, run.shown, app.protocol.knobs)) : '');
     },
   };
 }

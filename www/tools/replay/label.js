@@ -1,5 +1,5 @@
 /** Names a gesture in a few words, from its commands. */
-import { numberedNodes, readAct } from '../../engine/acts.js';
+import { numberedNodes, readAct, settingsAt } from '../../engine/acts.js';
 import { words } from '../../words/words.js';
 
 /** @import { CommandView } from '../../engine/generated.js' */
@@ -28,22 +28,33 @@ function targetOf(command) {
 }
 
 /**
+ * @param {[string, string]} setting Its name and value.
+ * @param {readonly import('../../engine/types.js').Knob[]} knobs
+ */
+function settingLabel([name, value], knobs) {
+  if (name === 'anti-entropy') return words.replay.antiEntropy(value === 'on' || value === 'true');
+  return words.replay.set(knobs.find((knob) => knob.name === name) ?? { name, label: name }, value);
+}
+
+/**
  * Returns a label such as “kill node 2” or “cut 1–3”.
  * @param {Pick<import('../../session/undo.js').Gesture, 'texts' | 'acts'>} gesture
  * @param {import('../../engine/types.js').Frame} [frame] Where its nodes run services, an inject updates one.
+ * @param {readonly import('../../engine/types.js').Knob[]} [knobs] The settings of the run's protocol.
  */
-export function labelOf({ texts, acts = [] }, frame) {
+export function labelOf({ texts, acts = [] }, frame, knobs = []) {
   const say = words.replay;
   if (texts.length === 0) return say.switchBranch;
   // A gesture that an older release saved has only its text.
   const { verb, text, command } = acts[0] ?? readAct(`0s ${texts[0]}`);
+  const [setting] = Object.entries(settingsAt([{ at: 0, text }]));
+  if (setting) return settingLabel(setting, knobs);
   const usualName = Object.hasOwn(say.verbs, verb) ? say.verbs[verb] : verb;
   const name = verb === 'inject' && frame?.questions?.services ? say.updateService : usualName;
   const asWritten = name + text.slice(verb.length);
   if (!command) return asWritten;
   const link = linkName(command);
   if (link) return `${command.kind === 'restore' ? say.restore : name} ${link}`;
-  if (command.kind === 'set') return text;
   const target = targetOf(command);
   if (!target) return name;
   if (target.kind !== 'numbers') return asWritten;

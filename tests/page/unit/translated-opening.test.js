@@ -1,0 +1,26 @@
+// The opening on the real App, after a switch to German or Spanish.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { OPENING } from '../../../www/session/opening.js';
+import { words } from '../../../www/words/words.js';
+import { app, frame, open, press } from '../app/app.js';
+
+async function openIn(language) {
+  await app.press(language);
+  await open(OPENING);
+}
+
+test('Undo names a setting in the page’s language', async () => {
+  const labels = {
+    Deutsch: ['Rückgängig: Anti-Entropie an', 'Rückgängig: Paketverlust auf 30%'],
+    Español: ['Deshacer: activar la antientropía', 'Deshacer: Pérdida de paquetes a 30%'],
+  };
+  for (const [language, [antiEntropy, loss]] of Object.entries(labels)) {
+    await openIn(language);
+    await press('antiEntropy');
+    assert.equal(app.gate.actions.undo.name(app), antiEntropy);
+    await app.command('set loss 30%', '');
+    assert.equal(app.gate.actions.undo.name(app), loss);
+  }
+});
