@@ -10,12 +10,14 @@ const MOST = 10_000;
 /** @param {string} text */
 const escaped = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 const IDENTIFIER = /^[a-z][\w.-]*$/;
+/** “# of #” takes only numbers, or it would match many a sentence. */
+const holeOf = (/** @type {string} */ english) => (english === '# of #' ? '(\\d+)' : '(.+?)');
 
 /** @param {Record<string, string>} sentences  By the English ones. @returns {(english: string) => string} */
 export function translatorOf(sentences) {
   // The more a sentence says, the surer it is meant.
   const patterns = Object.entries(sentences).filter(([english]) => english.includes('#')).sort(([a], [b]) => b.length - a.length)
-    .map(([english, said]) => ({ pattern: new RegExp(`^${english.split('#').map(escaped).join('(.+?)')}$`), said, before: english.split('#') }));
+    .map(([english, said]) => ({ pattern: new RegExp(`^${english.split('#').map(escaped).join(holeOf(english))}$`), said, before: english.split('#') }));
   /** @type {Map<string, string>} */
   const known = new Map();
 

@@ -24,3 +24,20 @@ test('Undo names a setting in the page’s language', async () => {
     assert.equal(app.gate.actions.undo.name(app), loss);
   }
 });
+
+test('the inspector translates facts and timers', async () => {
+  const expected = {
+    Deutsch: [/Stoppzähler/, /Gesendet\d von 7/, /Gossip/, /Anti-Entropie, falls aktiv/],
+    Español: [/Contador de parada/, /Enviados\d de 7/, /antientropía, si/],
+  };
+  for (const [language, patterns] of Object.entries(expected)) {
+    await openIn(language);
+    await press('inject');
+    await press('antiEntropy');
+    app.view.select(1);
+    await app.press('inspect');
+    for (let i = 0; i < 5; i++) await frame();
+    const text = [...document.querySelectorAll('dl.facts')].map((list) => list.textContent).join();
+    for (const pattern of patterns) assert.match(text, pattern);
+  }
+});

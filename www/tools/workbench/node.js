@@ -18,14 +18,18 @@ const TIMERS = 6;
 export function nodeSheet(app, { view, mind, last }) {
   const say = words.inspector;
   const state = mind.frozen ? words.state.frozen : view.up ? words.state.up : isAbsent(view) ? words.state.notThere : words.state.down;
+  // A student's program names its own variables and timers.
+  const nameOf = (/** @type {string} */ name) => (app.setup.program ? name : translated(name));
+  /** @type {Rows} A value that is no count may be the user's word. */
+  const own = view.facts.map(([label, value]) => [nameOf(label), /^\d/.test(value) ? nameOf(value) : value]);
   return html`<h2>${say.title(view.node, state)}</h2>${view.fault ? html`<p class="error">${view.fault}</p>` : nothing}
-    ${terms(facts(view, mind, last))}
+    ${terms([...facts(view, mind, last), ...own])}
     <p class="group">${button(app, 'showState', { look: 'small', text: say.showState, args: [view.node] })}
       ${offered(view, app.protocol.deeds).map((deed) => button(app, 'deed', { look: 'small', text: deedName(deed), args: [deed, [view.node]] }))}
       ${view.up || isAbsent(view) ? nothing : button(app, 'wipe', { look: 'small', text: say.deeds.wipe, args: [[view.node]] })}</p>
     ${mind.beliefs ? html`<h3>${say.alive}</h3>${terms(believed(view.up, mind.beliefs))}` : nothing}
     <h3>${say.timers}</h3>
-    ${mind.timers.length > 0 ? terms(mind.timers.slice(0, TIMERS).map(([name, at]) => [name, say.at(at)])) : html`<p class="hint">${say.noTimers}</p>`}
+    ${mind.timers.length > 0 ? terms(mind.timers.slice(0, TIMERS).map(([name, at]) => [nameOf(name), say.at(at)])) : html`<p class="hint">${say.noTimers}</p>`}
     ${mind.timers.some(([, , awaits]) => awaits) ? html`<p class="hint">${say.neverOff}</p>` : nothing}`;
 }
 
@@ -49,7 +53,6 @@ function facts(view, mind, last) {
     [say.zone, count(view.zone)],
     [say.stopped, say.times(view.life)],
     [say.neighbors, view.degree > LISTED ? words.nodes(view.degree) : list(view.neighbours)],
-    ...view.facts,
   ];
 }
 

@@ -57,6 +57,7 @@ export default {
   'data stream': 'Datenstrom',
 
   // Timers
+  gossip: 'Gossip',
   'recorded event': 'aufgezeichnetes Ereignis',
   'failover announcement': 'Failover-Bekanntgabe',
   'service announcement': 'Dienst-Bekanntgabe',
@@ -282,5 +283,7 @@ export default {
   'Only this datacenter’s servers store it. Other nodes must ask.':
     'Nur die Server des Rechenzentrums speichern das. Andere fragen.',
   Sent: 'Gesendet',
+  '# of #': '# von #',
+  'Stop counter for #': 'Stoppzähler für #',
   'Nodes whose queue makes acks late': 'Knoten mit zu späten Acks durch Stau',
 };

@@ -168,7 +168,7 @@ export default {
     empty: 'leer',
     waiting: (/** @type {number} */ number) => `${count(number)} warten`,
     zone: 'Zone',
-    stopped: 'bisher angehalten',
+    stopped: 'abgestürzt',
     times,
     neighbors: 'darf reden mit',
     alive: 'Wer lebt, und was davon stimmt',

@@ -282,5 +282,7 @@ export default {
   'Only this datacenter’s servers store it. Other nodes must ask.':
     'Solo lo guardan los servidores del centro. Los demás preguntan.',
   Sent: 'Enviados',
+  '# of #': '# de #',
+  'Stop counter for #': 'Contador de parada de #',
   'Nodes whose queue makes acks late': 'Nodos con acks tardíos por su cola',
 };

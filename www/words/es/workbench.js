@@ -161,7 +161,7 @@ export default {
     empty: 'vacío',
     waiting: (/** @type {number} */ number) => `${count(number)} en espera`,
     zone: 'zona',
-    stopped: 'parado hasta ahora',
+    stopped: 'se ha caído',
     times,
     neighbors: 'puede hablar con',
     alive: 'Quién está vivo, y qué es verdad',
