@@ -22,6 +22,7 @@ export class Blocks {
 
   /** @param {Layout} layout */
   place(layout) {
+    this.#host.setAttribute('aria-label', words.stage.zones);
     if (layout === this.#layout) return;
     this.#layout = layout;
     const named = layout.blocks.filter(({ label }) => label > 0);

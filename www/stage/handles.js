@@ -4,7 +4,7 @@
  */
 import { say } from '../ui/dom.js';
 import { isZoomed } from '../ui/zoom.js';
-import { nodeName, presence } from '../words/words.js';
+import { nodeName, presence, words } from '../words/words.js';
 import { fullRadius } from './layout/boxes.js';
 import { isShown } from './layout/placed.js';
 import { neighbourTowards } from './picking.js';
@@ -50,6 +50,7 @@ export class Handles {
 
   /** @param {Layout} layout */
   place(layout) {
+    this.#host.setAttribute('aria-label', words.stage.cluster);
     this.#layout = layout;
     const wanted = layout.count <= MOST_BUTTONS ? layout.count : 1;
     while (this.#buttons.length > wanted) this.#buttons.pop()?.remove();

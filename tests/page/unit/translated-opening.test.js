@@ -41,3 +41,11 @@ test('the inspector translates facts and timers', async () => {
     for (const pattern of patterns) assert.match(text, pattern);
   }
 });
+
+test('the stage’s groups are renamed with the language', async () => {
+  await openIn('Deutsch');
+  const labels = ['.handles', '.blocks', '.sorted'].map((one) =>
+    document.querySelector(one).getAttribute('aria-label'),
+  );
+  assert.deepEqual(labels, [words.stage.cluster, words.stage.zones, words.sorted.name]);
+});

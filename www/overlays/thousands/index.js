@@ -43,9 +43,8 @@ function countUpTo(times, moment) {
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const { view, run } = app;
-  const host = el('section', { className: 'sorted', 'aria-label': words.sorted.name });
+  const host = el('section', { className: 'sorted', 'aria-label': words.sorted.name, onmousedown: keepFocus });
   app.region('over').append(host);
-  host.addEventListener('mousedown', keepFocus);
   const isSorted = () => view.arrange === SORTED;
   /** Of the run as it was sorted. */
   let times = new Float64Array();
@@ -90,6 +89,7 @@ export default (app) => {
     actions: {
       sort: { needs: 'picture', can: ({ run: { shown } }) => isSorted() || isDone(shown), act: () => (isSorted() ? leave() : sort()) },
     },
+    restyle: () => host.setAttribute('aria-label', words.sorted.name),
     opened: () => isSorted() && leave(),
     frame(elapsed) {
       if (!isSorted() || !playing) return;
