@@ -363,3 +363,12 @@ test('a rolling restart applies to the selected nodes, and its menu names them',
   await expect(page.locator('.note.load')).toContainText('of 3 nodes');
   expect(await commandsOf(page)).toEqual(['rolling 1-3 1 2000ms 80ms']);
 });
+
+test('a node’s card shows its whole explanation in German', async ({ page }) => {
+  await page.goto('index.html?lang=de');
+  await page.locator('.deck [data-action=inject]').click();
+  await expect(page.locator('.handle[data-node="1"]')).toContainText(/pizza/i);
+  await page.locator('.handle[data-node="1"]').press('Shift+F10');
+  const summary = card(page).locator('> p', { hasText: 'Kein Knoten' });
+  expect(await summary.evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThanOrEqual(1);
+});

@@ -117,7 +117,7 @@ function describeGroup(nodes) {
   const isShort = nodes.length <= MAX_TITLE_NODES;
   return {
     title: isShort ? words.card.nodes(list(nodes)) : words.nodes(nodes.length),
-    summary: isShort ? '' : namesOf(nodes).replaceAll(',', ', ').replaceAll('-', '–'),
+    nodeList: isShort ? '' : namesOf(nodes).replaceAll(',', ', ').replaceAll('-', '–'),
   };
 }
 

@@ -79,7 +79,7 @@ export class Popover {
   /** @param {string} [problem] Why the field's value was refused. */
   #render(problem = '') {
     if (!this.#content) return;
-    const { title, name, summary, facts = [], links = [], note, form, buttons } = this.#content;
+    const { title, name, summary, nodeList, facts = [], links = [], note, form, buttons } = this.#content;
     const shown = this.#isExpanded || facts.length <= MAX_FACTS ? facts : facts.slice(0, MAX_FACTS - 1);
     const expander = html`<div class="card-links">
       <button type="button" class="button plain" @click=${() => this.#expand()}>${words.card.showMore}</button></div>`;
@@ -90,6 +90,7 @@ export class Popover {
           @click=${this.#close}>×</button>
         ${name ? html`<p><strong><bdi>${name}</bdi></strong></p>` : nothing}
         ${summary ? html`<p>${summary}</p>` : nothing}
+        ${nodeList ? html`<p class="node-list">${nodeList}</p>` : nothing}
         ${terms.length > 0 ? html`<dl>${terms}</dl>` : nothing}
         ${shown === facts ? nothing : expander}
         ${this.#buttons('card-links', links, 'plain')}

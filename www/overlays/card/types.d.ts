@@ -37,6 +37,8 @@ export interface Content {
   /** A node's name from an edge list. */
   name?: string;
   summary?: string;
+  /** The nodes of a large selection. A long list scrolls, so that the buttons stay in view. */
+  nodeList?: string;
   facts?: Fact[];
   /** Ways to look closer, which change nothing. */
   links?: (Button | false)[];
