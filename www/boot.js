@@ -59,7 +59,8 @@
       var type = (answer.headers.get('Content-Type') || 'application/octet-stream').split(';')[0].trim();
       return /(java|ecma)script/i.test(type) ? startModules() : standIn('type:' + type);
     }).catch(function (error) {
-      showBootFailure('The page could not load its modules (' + error.message + '). Serve the whole folder, and open it in a browser from 2024 or later.');
+      showBootFailure('The page could not load its modules (' + error.message + '). Reload the page. ' +
+        'If that does not help, serve the whole folder, and open it in a browser from 2024 or later.');
     });
   }
 

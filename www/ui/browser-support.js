@@ -60,6 +60,7 @@ export function watchSecurityPolicy() {
 
 const BUNDLED_ADVICE = 'If the browser is recent, download the page again.';
 const UNBUNDLED_ADVICE =
+  'Reload the page in case a module failed to load. ' +
   'If the engine is missing from pkg/ or was built with “--target”, run “wasm-pack build” and reload.';
 
 /** @param {unknown} error */

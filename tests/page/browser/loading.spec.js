@@ -128,5 +128,12 @@ test('a worker that fails before the page has loaded is reported @modules', asyn
   const page = await context.newPage();
   await context.route('**/www/worker.js', (route) => route.abort());
   await page.goto('index.html');
-  await expect(page.getByRole('alert')).toContainText('could not start');
+  await expect(page.getByRole('alert')).toContainText(/could not start.*Reload the page/);
+});
+
+test('a module that is lost at startup suggests a reload @modules', async ({ context }) => {
+  const page = await context.newPage();
+  await page.route('**/www/app.js', (route) => route.abort());
+  await page.goto('index.html');
+  await expect(page.getByRole('alert')).toContainText('Reload the page');
 });
