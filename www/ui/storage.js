@@ -59,3 +59,6 @@ export class GuardedStorage {
 export const browserStorage = new GuardedStorage(() => localStorage);
 /** Lasts until the tab closes. */
 export const tabStorage = new GuardedStorage(() => sessionStorage);
+
+/** Returns whether the browser is built on WebKit, as Safari is, and so may clear `browserStorage` by itself. */
+export const storageMayExpire = () => navigator.vendor === 'Apple Computer, Inc.';

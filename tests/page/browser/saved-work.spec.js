@@ -64,3 +64,12 @@ test('a released program link opens', async ({ page }) => {
   await page.goto('index.html#write=1.S8wrydRNzSspyi-o5FJWSCvKz1VIVMjJzMvmAgA');
   await expect(page.locator('textarea:visible')).toHaveValue('# from a link\n');
 });
+
+test('only WebKit warns that Safari can delete saved work', async ({ page }) => {
+  await page.goto('index.html#write');
+  await expect(page.locator('#editor-exit')).toBeAttached();
+  await expect(page.getByText('Safari can delete')).toHaveCount(0);
+  await page.addInitScript(() => Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' }));
+  await page.reload();
+  await expect(page.getByText('Safari can delete')).toBeVisible();
+});

@@ -1,6 +1,7 @@
 /** Edits one of the user's lessons, as a list of captions or as Markdown. Every keystroke is stored. */
 import { el } from '../../ui/dom.js';
 import { save, textFile } from '../../ui/files.js';
+import { storageMayExpire } from '../../ui/storage.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import {
   checkImageSize,
@@ -89,7 +90,8 @@ export class Editor {
     this.#showsSource = showsSource;
     render(nothing, this.#dialog); // The fields are not redrawn while typing, so their bound values are stale.
     render(
-      html`<h2 id="editor-title">${text.editor}</h2><p class="hint">${text.stored} ${text.mayExpire}</p>
+      html`<h2 id="editor-title">${text.editor}</h2>
+      <p class="hint">${text.stored} ${storageMayExpire() ? text.mayExpire : nothing}</p>
       <div class="content">${showsSource ? this.#source() : this.#captions()}</div>${this.#warnings}${this.#status}
       <div class="group">${way(text.play, () => this.#start(), 'primary')}
         ${way(words.share.saveMarkdown, () => this.#download())}${way(text.share, () => this.#share())}

@@ -4,7 +4,7 @@ import { copyText } from '../../ui/clipboard.js';
 import { byId, el } from '../../ui/dom.js';
 import { Refusal } from '../../engine/client.js';
 import { save, textFile } from '../../ui/files.js';
-import { browserStorage } from '../../ui/storage.js';
+import { browserStorage, storageMayExpire } from '../../ui/storage.js';
 import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
 import { LONGEST_TEXT } from '../../session/link.js';
@@ -439,7 +439,7 @@ export class Desk {
       <button type="button" class="link" popovertarget="functions">${said.functions}</button>
       <dl id="functions" class="menu" popover>${Object.entries(said.calls).map(([call, does]) => html`<dt>${call}</dt><dd>${does}</dd>`)}</dl>
       <span class="hint" id="editor-exit">${said.wayOut}</span>
-      <span class="hint">${said.mayExpire}</span>
+      ${storageMayExpire() ? html`<span class="hint">${said.mayExpire}</span>` : ''}
       <p role="alert" class="error">${this.#problem}</p>`, this.#foot);
     const replay = (/** @type {Verdict} */ verdict) => this.#replay(verdict, true);
     const step = (/** @type {Verdict} */ verdict) => this.#stepThroughFailure(verdict);
