@@ -52,7 +52,7 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     # A failure here fails a pull request, but does not keep pages.yml from publishing.
     continue-on-error: ${{ github.event_name != 'pull_request' }}
     steps:
@@ -70,6 +70,7 @@ jobs:
           key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
       - run: cargo xtask demo
       - run: cargo xtask build
+      - run: cargo xtask test
       # In a shallow checkout, everything counts as changed.
       - name: Check the golden digests, and that the page opens
         run: cargo xtask test quick
