@@ -26,7 +26,9 @@ export function difference(then, now, usual) {
   const parts = PARTS.filter((part) => said(then, part) !== said(now, part)).map((part) => (WORDS[part] ?? String)(said(then, part)));
   const knobs = new Set([...Object.keys(then.knobs), ...Object.keys(now.knobs)]);
   const value = (/** @type {Setup} */ setup, /** @type {string} */ knob) => setup.knobs[knob] ?? usual(knob);
-  const turned = [...knobs].filter((knob) => value(then, knob) !== value(now, knob)).map((knob) => `${knob} ${value(then, knob)}`);
+  // A protocol has no default for a setting that it lacks.
+  const shared = [...knobs].filter((knob) => then.protocol === now.protocol || usual(knob) !== '');
+  const turned = shared.filter((knob) => value(then, knob) !== value(now, knob)).map((knob) => `${knob} ${value(then, knob)}`);
   return [...parts, ...turned].join(', ');
 }
 

@@ -27,3 +27,10 @@ test('runs are laid over each other where they were told something', () => {
   assert.deepEqual(aligned(line(1), line(4.5)), [3.5, 4.5, 5.5]);
   assert.deepEqual(aligned(line(1), line(null)), [0, 1, 2]);
 });
+
+test('a setting that only the other protocol has is no difference', () => {
+  const riak = { protocol: 'riak', knobs: {} };
+  const dynamo = { protocol: 'dynamo', knobs: { 'retry-interval': '1s' } };
+  const noDefault = () => '';
+  assert.doesNotMatch(difference(riak, dynamo, noDefault) + difference(dynamo, riak, noDefault), /retry/);
+});
