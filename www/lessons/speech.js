@@ -35,19 +35,24 @@ function verdict(track) {
 /**
  * Returns the announcement for the step on screen, or an empty string if it has none.
  * @param {Track} track
+ * @param {string} heard A caption that need not be repeated as the result.
  */
-function speechOf(track) {
+function speechOf(track, heard) {
   if (track.runs) return '';
   if (track.asks) return question(track);
-  return sentences([track.answers ? verdict(track) : '', track.result]);
+  return sentences([track.answers ? verdict(track) : '', track.result === heard ? '' : track.result]);
 }
 
 export class Speech {
   #spoken = '';
+  /** The caption while the step played, until the step or its result changes. */
+  #heard = '';
 
   /** @param {Track | null} track Null while no step is on screen. */
   update(track) {
-    const text = track ? speechOf(track) : '';
+    if (track?.runs) this.#heard = track.sentence;
+    else if (track?.result !== this.#heard) this.#heard = '';
+    const text = track ? speechOf(track, this.#heard) : '';
     if (text !== this.#spoken) announce('lesson', text);
     this.#spoken = text;
   }

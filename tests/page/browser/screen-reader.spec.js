@@ -172,3 +172,18 @@ test('a caption with a glossary term and a takeaway are each announced once', as
   await expect(caption(page).locator('.term-mark')).toBeVisible();
   await expectAnnouncedOnce(stepOf('tombstones', 'last'));
 });
+
+test('a lesson’s result is not repeated after the takeaway if it was just the caption', async ({ page }) => {
+  const [answer, last] = ['answer', 'last'].map((role) => stepOf('tombstones', role));
+  await speedUpClock(page);
+  await page.goto('index.html?lesson=tombstones');
+  await page.locator('.lesson-marks button').nth(answer.place).click();
+  await expect(announcer(page)).toContainText(words.lesson.answer);
+  await page.evaluate(recordAnnouncements);
+  await button(page, words.lesson.next).click();
+  await expect(caption(page)).toHaveText(last.caption);
+  // The result would be announced before the takeaway is withdrawn.
+  await expect(page.locator('#spoken-caption')).toBeEmpty();
+  const announced = await page.evaluate(() => window.announced);
+  expect(announced).toEqual([...new Set(announced)]);
+});
