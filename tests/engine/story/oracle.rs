@@ -103,7 +103,17 @@ fn choose(played: &Played, dice: &mut Dice) -> String {
     }
 }
 
-fn play(protocol: &str, seed: u32) -> Played {
+/// Chooses mostly writes and rolling restarts, so that they overlap.
+fn choose_around_restarts(played: &Played, dice: &mut Dice) -> String {
+    let node = 1 + dice.below(NODES);
+    match dice.below(3) {
+        0 => format!("rolling {node},{} 1 2s 1s", node % NODES + 1),
+        1 => format!("inject {node}"),
+        _ => choose(played, dice),
+    }
+}
+
+fn play(protocol: &str, seed: u32, choose: fn(&Played, &mut Dice) -> String) -> Played {
     let run = begin(&format!("protocol {protocol}; nodes {NODES}; seed {seed}"));
     let mut played = Played { run, log: Vec::new(), stories: Vec::new() };
     let mut dice = Dice::new(seed.into(), Purpose::Command, protocol.bytes().map(u64::from).sum());
@@ -250,7 +260,7 @@ fn the_story_agrees_with_the_commands_and_the_log() {
     let mut results = 0;
     for seed in every_nth(10, seeds) {
         for protocol in &protocols {
-            let mut played = play(protocol, seed);
+            let mut played = play(protocol, seed, choose);
             println!(
                 "protocol {protocol}; nodes {NODES}; seed {seed}; at {}",
                 played.run.setup().commands.join("; at ")
@@ -266,4 +276,26 @@ fn the_story_agrees_with_the_commands_and_the_log() {
         }
     }
     assert!(results >= 100, "only {results} results were judged");
+}
+
+#[test]
+fn merged_writes_keep_their_results_during_rolling_restarts() {
+    for rule in ["counter", "union", "or-set", "siblings", "tombstones", "last-writer"] {
+        for seed in every_nth(10, 1..=60) {
+            let played = play(&format!("anti-entropy; set merge {rule}"), seed, choose_around_restarts);
+            println!("{rule}, seed {seed}: at {}", played.run.setup().commands.join("; at "));
+            let story = story(&*played.run);
+            check_every_command_is_listed(&played, &story);
+            check_frozen_results_stay(&played);
+            story.lines.iter().for_each(|line| check_line(&played, line));
+            let is_write = |line: &&StoryLine| line.action().is_some_and(|one| one.command.starts_with("inject"));
+            for line in story.lines.iter().take_while(|line| !is_write(line)) {
+                assert!(!matches!(line.result, Some(StoryResult::Count(_))), "nothing was written: {line:?}");
+            }
+            // An earlier write may have been overwritten on its way.
+            if let Some(last) = story.lines.iter().rfind(is_write) {
+                assert!(last.result.is_some() || last.is_open, "{last:?}");
+            }
+        }
+    }
 }

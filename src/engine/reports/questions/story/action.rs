@@ -3,6 +3,7 @@
 use super::{NodeRole, NodeSet, RefusalCause, Scene, StoryAction, StoryCount, StoryResult, count, refusal};
 use crate::engine::reports::questions::action::raised::{Raised, is_about_network, is_update};
 use crate::engine::reports::questions::check::merge::merge_rule;
+use crate::engine::reports::questions::model::topic::Topic;
 use crate::engine::reports::questions::report::{QuestionAction, QuestionOutcome, StoreWrite};
 use crate::engine::reports::questions::track::question::Question;
 use crate::engine::reports::world::World;
@@ -130,7 +131,8 @@ impl<'a> Acted<'a> {
     pub fn has_result(&self) -> bool {
         let Some((raised, count)) = self.raised().zip(self.count.as_ref()) else { return false };
         let held_already = count.outcome == Some(QuestionOutcome::Unaffected);
-        let is_unwritten = count.reason == Some(Reason::NoUpdate);
+        // During a rolling restart, the count gives no reason yet.
+        let is_unwritten = count.reason == Some(Reason::NoUpdate) || raised.topic == Topic::Updates(Vec::new());
         // After a cut that does not partition the cluster, tracking never ends.
         let is_endless = raised.earliest_end == Instant::NEVER;
         !held_already && !is_unwritten && !is_endless
