@@ -101,8 +101,12 @@ impl Quorum {
 }
 
 /// Returns the progress of a request's read and write quorums, for display.
-pub(crate) fn tallies(read: Option<&Quorum>, write: Option<&Quorum>) -> impl Iterator<Item = Count> {
-    let tally = |is_write, quorum: &Quorum| Count::quorum(is_write, &quorum.answered, quorum.needed);
+pub(crate) fn tallies(
+    request: (NodeId, u32),
+    read: Option<&Quorum>,
+    write: Option<&Quorum>,
+) -> impl Iterator<Item = Count> {
+    let tally = |is_write, quorum: &Quorum| Count::quorum(request, is_write, &quorum.answered, quorum.needed);
     read.map(|read| tally(false, read)).into_iter().chain(write.map(|write| tally(true, write)))
 }
 

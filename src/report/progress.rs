@@ -44,6 +44,9 @@ pub struct Count {
     pub nodes: Vec<NodeId>,
     /// The number of replies or votes required.
     pub needed: u32,
+    /// For a store's quorum, the node that accepted the client's request, and the request's ID at that node.
+    #[serde(skip)]
+    pub(crate) request: Option<(NodeId, u32)>,
 }
 
 impl Progress {
@@ -74,13 +77,13 @@ impl Wait {
 impl Count {
     /// Creates a count of the replies or votes from `nodes`, of which `needed` are required.
     pub fn new(id: &'static str, label: &'static str, nodes: Vec<NodeId>, needed: u32) -> Self {
-        Self { id, label, subject: NodeId::NOBODY, nodes, needed }
+        Self { id, label, subject: NodeId::NOBODY, nodes, needed, request: None }
     }
 
     /// Returns the tally of a store's read or write quorum.
-    pub(crate) fn quorum(is_write: bool, nodes: &[NodeId], needed: usize) -> Self {
+    pub(crate) fn quorum(request: (NodeId, u32), is_write: bool, nodes: &[NodeId], needed: usize) -> Self {
         let (id, label) = if is_write { ("acks", "Acks") } else { ("replies", "Replies") };
-        Self::new(id, label, nodes.to_vec(), needed as u32)
+        Self { request: Some(request), ..Self::new(id, label, nodes.to_vec(), needed as u32) }
     }
 
     pub(crate) fn is_complete(&self) -> bool {

@@ -138,7 +138,7 @@ impl Reporter<Self> for Cassandra {
     }
 
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
-        let mut progress = node.storage.progress(clocks.steady);
+        let mut progress = node.storage.progress(node.me, clocks.steady);
         progress.waits.extend(node.live.iter().map(|peer| {
             let rhythm = node.peers[peer.index()].rhythm;
             let limit = rhythm.exponential_limit(self.config.threshold);

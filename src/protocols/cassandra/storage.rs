@@ -99,8 +99,8 @@ impl Storage {
     }
 
     /// Returns the timeout and the quorums of the latest request.
-    pub(super) fn progress(&self, now: Instant) -> Progress {
-        let tallies = quorum::tallies(self.last_read.as_deref(), self.last_write.as_deref());
+    pub(super) fn progress(&self, me: NodeId, now: Instant) -> Progress {
+        let tallies = quorum::tallies((me, self.asked), self.last_read.as_deref(), self.last_write.as_deref());
         Progress::new(self.requests.timeout(now, READ_TIMEOUT, WRITE_TIMEOUT), tallies)
     }
 

@@ -113,6 +113,8 @@ pub struct Node {
     /// For display only: the quorums of the latest read, and of the write that followed it.
     last_read: Option<Quorum>,
     last_write: Option<Quorum>,
+    /// The request of those quorums: the node that accepted it, and its ID at that node.
+    last_request: (NodeId, u32),
     requests: RequestLog,
 }
 

@@ -71,7 +71,7 @@ impl Reporter<Self> for Dynamo {
     }
 
     fn progress(&self, node: &Node, _: Clocks) -> Progress {
-        Progress::new([], quorum::tallies(node.last_read.as_ref(), node.last_write.as_ref()))
+        Progress::new([], quorum::tallies(node.last_request, node.last_read.as_ref(), node.last_write.as_ref()))
     }
 
     fn keys(&self, node: &Node) -> Vec<String> {

@@ -178,6 +178,10 @@ impl Dynamo {
 
     /// Advances a request if it has its quorum, or if no more replies can arrive.
     fn advance_job(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
+        if node.last_request != (job.client, job.request_id) {
+            node.last_request = (job.client, job.request_id);
+            node.last_read = None;
+        }
         match job.written {
             Some(_) => node.last_write = Some(job.quorum.clone()),
             None => (node.last_read, node.last_write) = (Some(job.quorum.clone()), None),

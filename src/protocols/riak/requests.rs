@@ -109,7 +109,8 @@ impl Riak {
         }
         node.asked = node.asked.wrapping_add(1);
         let local: Vec<_> = keepers.iter().map(|keeper| keeper.node).filter(|host| *host == ctx.me).collect();
-        node.last_quorum = Some((node.asked, Count::quorum(task.value.is_some(), &local, needed)));
+        node.last_quorum =
+            Some((node.asked, Count::quorum((client, request_id), task.value.is_some(), &local, needed)));
         let mut job = Job {
             number: node.asked,
             client,

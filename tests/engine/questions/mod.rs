@@ -6,6 +6,7 @@ mod cases;
 mod claims;
 mod network;
 mod overlap;
+mod own_steps;
 mod random;
 mod record;
 mod staged_join;

@@ -229,6 +229,7 @@ pub(crate) fn client(world: &dyn World, index: usize) -> StoreClient {
             && end(request).is_none_or(|end| end > other.began)
     };
     StoreClient {
+        id: request.id,
         node: request.node,
         at: micros(request.began),
         is_write: request.written.is_some(),

@@ -4,7 +4,7 @@ use super::incident::{Incident, What};
 use super::witness::Witness;
 use super::{ArrowRole, Case, NarrativeArrow, client_of};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::report::{StoreClient, Trigger};
+use crate::engine::reports::questions::report::Trigger;
 use crate::engine::reports::world::World;
 use crate::engine::why::Chain;
 use crate::observe::event::{Event, Kind};
@@ -160,24 +160,6 @@ impl Case<'_> {
     /// Returns the events of the traced replay, if there is one.
     pub(super) fn traced(&self) -> impl Iterator<Item = &Rc<Event>> {
         self.evidence.iter().flat_map(|evidence| &evidence.tracer.events)
-    }
-
-    /// Returns a predicate for the events of a client request that was already pending when the user acted.
-    pub(super) fn waiting_request(&self, client: &StoreClient) -> impl Fn(&Rc<Event>) -> bool {
-        let is_at_client = |event: &Rc<Event>| matches!(event.kind, Kind::Order(_)) && event.node == client.node;
-        let follows =
-            move |event: &Rc<Event>| event.lineage().any(is_at_client) && self.requested_at(event) == Some(client.at);
-        let requests = self.traced().filter(|send| self.shape(send).is_some_and(|shape| shape != Shape::Reply));
-        let senders = Vec::from_iter(requests.filter(|send| follows(send)).map(|send| send.node));
-        move |event| match self.requested_at(event) {
-            Some(_) => follows(event),
-            // The trace attributes a retry after a lost connection to the crash, and has no cause for a very old
-            // request.
-            None => {
-                senders.is_empty()
-                    || event.lineage().any(|one| matches!(one.kind, Kind::Disconnect(_)) && senders.contains(&one.node))
-            }
-        }
     }
 
     fn has_command_as_root(&self, event: &Rc<Event>) -> bool {

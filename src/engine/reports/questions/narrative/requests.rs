@@ -72,17 +72,19 @@ impl Case<'_> {
 
     fn request(&self, client: &StoreClient) -> Vec<Option<Draft<'_>>> {
         let (id, end) = (if client.is_write { ACKS } else { REPLIES }, client.answered_at.unwrap_or(self.end));
-        let waiting = (client.at < self.start || self.own_command().is_none()).then(|| self.waiting_request(client));
-        let is_own = |one: &Incident| {
-            one.handler
-                .iter()
-                .any(|run| waiting.as_ref().map_or_else(|| self.is_commanded(run), |belongs| belongs(run)))
+        // One lost connection can advance several requests, so the trace alone cannot tell whose tally has changed.
+        let is_own = |one: &Incident| match one.tally().and_then(|tally| tally.request) {
+            Some(request) => request == (client.node, client.id),
+            None => one.handler.iter().any(|handler| self.is_commanded(handler)),
         };
         let counts =
             || self.window().filter(|one| one.at <= end && is_own(one)).filter_map(|one| Some((one, one.tally()?)));
         let quorum = counts().find(|(_, tally)| tally.id == id && tally.is_complete());
         let last = quorum.or_else(|| counts().next_back());
-        let growth = || last.map(|(last, own)| self.growth(last, &|tally| tally.id == own.id)).unwrap_or_default();
+        let growth = || {
+            last.map(|(last, own)| self.growth(last, &|tally| (tally.id, tally.request) == (own.id, own.request)))
+                .unwrap_or_default()
+        };
         let coordinator = last.map_or(client.node, |(last, _)| last.node);
         // A coordinator reports only its latest request's tally, so the tally of an overlapped request can be
         // incomplete.

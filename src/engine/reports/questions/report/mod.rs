@@ -444,6 +444,9 @@ pub struct StoreHint {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StoreClient {
+    /// The request's ID at `node`.
+    #[serde(skip)]
+    pub(crate) id: u32,
     /// The node that the request was sent to.
     pub node: NodeId,
     /// When the request was sent.
