@@ -80,6 +80,10 @@ const SINCE_FORMAT_6: &[Correction] = &[
         },
     },
     Correction {
+        text: "The Redis model was corrected: a replica without a link to its master now refuses a plain failover.",
+        applies: |setup, commands| setup.protocol == "redis" && has_full_tcp(setup) && has_verb(commands, "failover"),
+    },
+    Correction {
         text: "The Redis model was corrected: without full coverage, clients are now redirected to a failed master.",
         applies: |setup, commands| {
             const SETTING: &str = "require-full-coverage";

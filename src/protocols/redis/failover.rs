@@ -2,10 +2,11 @@
 
 use super::claims::newer_owners;
 use super::knobs::Version;
+use super::links::State;
 use super::message::{Header, Message};
 use super::{Ctx, Millis, Node, Redis, Timer, set_table_entry, slots, table_entry};
 use crate::kit::snug::make_room;
-use crate::protocol::{Belief, NodeId, Note};
+use crate::protocol::{Belief, NodeId, Note, Protocol};
 use crate::report::FAILOVER_TIMED_OUT;
 use crate::time::Duration;
 
@@ -218,7 +219,7 @@ impl Redis {
         if master == NodeId::NOBODY {
             // A master has nobody to sync from. Its data counts as complete once it accepts clients.
             node.sync_pending_since = Some(now).filter(|_| !node.state.accepts);
-        } else if node.links.state(master) != super::links::State::Up {
+        } else if node.links.state(master) != State::Up {
             node.sync_pending_since = Some(now);
         } else if now.saturating_sub(since) > COPY_DELAY {
             node.sync_pending_since = None;
@@ -280,7 +281,8 @@ impl Redis {
         if master == NodeId::NOBODY {
             return Some(NOT_A_REPLICA);
         }
-        if table_entry(ctx, master).belief == Belief::Dead && !by_force {
+        let is_unlinked = !self.config.is_legacy && !self.has_link(node, ctx, master);
+        if (table_entry(ctx, master).belief == Belief::Dead || is_unlinked) && !by_force {
             return Some("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         }
         node.manual_failover =
@@ -294,6 +296,15 @@ impl Redis {
             ctx.send(master, Message::StartHandover(self.header(node, ctx)));
         }
         None
+    }
+
+    /// Returns whether this node has a link to `peer`, even one that is still connecting (`link != NULL`).
+    fn has_link(&self, node: &Node, ctx: &Ctx<'_>, peer: NodeId) -> bool {
+        // A real link closes as soon as the peer exits. Unless the simulator reports that, the model notices only at
+        // its next ping, so look at the peer's table, which an exit clears.
+        let misses_exits = ctx.is_simulated() && !self.keeps_connections();
+        let has_exited = misses_exits && ctx.commons.standings.flags(peer).known.is_empty();
+        !has_exited && matches!(node.links.state(peer), State::Opening | State::Up)
     }
 
     /// `CLUSTER FAILOVER TAKEOVER`: promotes a replica without an election. Returns Redis's error, if any.

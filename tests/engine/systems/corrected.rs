@@ -57,7 +57,7 @@ fn the_note_names_the_corrections_that_apply_to_the_run() {
 fn a_run_of_format_6_names_only_later_corrections() {
     for (text, topics) in [
         ("riak; at 1s freeze 2; at 2s put 2", &["vnodes", "coordinator"][..]),
-        ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote", "new primary"]),
+        ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote", "new primary", "plain failover"]),
         (
             "redis; nodes 6; set version valkey-9.1; at 1s restart 1 empty",
             &["in 9.1", "restarts empty", "new primary", "failure flags", "address"],
@@ -65,7 +65,7 @@ fn a_run_of_format_6_names_only_later_corrections() {
         ("redis; nodes 6; set version redis-7.2; at 1s forget 6", &["failure flags", "FORGET", "address"]),
         ("consul; nodes 6; at 1s leave 6; at 20s restart 6", &["snapshot", "join address"]),
         ("redis; nodes 6; at 1s add-node", &["failure flags"]),
-        ("redis; nodes 6; at 1s failover 4", &["election timer"]),
+        ("redis; nodes 6; at 1s failover 4", &["election timer", "plain failover"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
         ("cassandra; nodes 5; at 1s decommission 3; at 90s restart 3", &["no longer rejoins", "force"]),
         ("redis; nodes 6; set require-full-coverage false; at 1s get 2", &["failed master"]),

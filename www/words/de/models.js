@@ -40,6 +40,8 @@ export default {
     'Das Valkey-Modell wurde korrigiert: In # wiederholt eine Replik die FAIL-Nachricht zu ihrem Primary nicht mehr.',
   'The Valkey model was corrected: a node that restarts empty is now marked FAIL at once.':
     'Das Valkey-Modell wurde korrigiert: Ein Knoten, der leer neu startet, wird jetzt sofort als FAIL markiert.',
+  'The Redis model was corrected: a replica without a link to its master now refuses a plain failover.':
+    'Das Redis-Modell wurde korrigiert: Ohne Verbindung zum Master wird ein einfaches Failover jetzt abgelehnt.',
   'The Redis model was corrected: a manual failover no longer resets the election timer.':
     'Das Redis-Modell wurde korrigiert: Ein manuelles Failover setzt den Wahl-Timer nicht mehr zurück.',
   'The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.':

@@ -40,6 +40,8 @@ export default {
     'Se corrigió el modelo de Valkey: en #, una réplica ya no repite el mensaje FAIL de su primario.',
   'The Valkey model was corrected: a node that restarts empty is now marked FAIL at once.':
     'Se corrigió el modelo de Valkey: un nodo que se reinicia vacío ahora se marca como FAIL de inmediato.',
+  'The Redis model was corrected: a replica without a link to its master now refuses a plain failover.':
+    'Se corrigió el modelo de Redis: una réplica sin conexión con su maestro ahora rechaza un failover normal.',
   'The Redis model was corrected: a manual failover no longer resets the election timer.':
     'Se corrigió el modelo de Redis: una conmutación manual ya no reinicia el temporizador de la elección.',
   'The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.':
