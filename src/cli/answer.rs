@@ -400,7 +400,7 @@ pub fn because(reason: Reason) -> &'static str {
         Reason::Overwritten => "another write of the key has won over this one",
         Reason::MasterReplaced => "a master came back empty before it was declared dead, so no failover begins",
         Reason::NoMajority => "too few voters are left for a quorum",
-        Reason::TooFewMasters => "a failover needs at least three masters",
+        Reason::TooFewMasters => "only masters with slots can vote, and a failover needs at least three",
         Reason::MassLost => "part of the sum was lost, so the estimates stay wrong",
         Reason::TombstonesExpired => "the tombstones expired while a node still had the value",
         Reason::NoAnswers => "the request failed, and no node has the write",

@@ -17,7 +17,7 @@ pub fn sentence(reason: Reason) -> &'static str {
         Reason::UpdateLost => "No live node has the update.",
         Reason::NoReplica => "A shard has no node left.",
         Reason::NoMajority => "Too few voters are left for an election.",
-        Reason::TooFewMasters => "These nodes form fewer than three masters, and a failover needs three.",
+        Reason::TooFewMasters => "Only masters with slots can vote, and a failover needs at least three.",
         Reason::MassLost => "Part of the sum was lost.",
         Reason::NoLoss => "No false alarms: this network loses nothing.",
         Reason::LossTolerated => "No false alarms in these runs: enough messages arrived in time.",

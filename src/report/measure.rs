@@ -173,7 +173,7 @@ pub enum Reason {
     NoReplica,
     /// Never recovers: too few voters are left for an election.
     NoMajority,
-    /// Never recovers: the cluster has fewer than the three masters that a failover needs.
+    /// Never recovers: the cluster has fewer than the three masters with slots that a failover needs.
     TooFewMasters,
     /// Never converges: the nodes agree on a wrong average.
     MassLost,

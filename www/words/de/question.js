@@ -288,7 +288,7 @@ export const question = {
     'tombstones-expired': 'Die Tombstones liefen ab, als ein Knoten den Wert noch hatte.',
     'master-replaced': 'Ein Master kam leer zurück, bevor er als tot galt: Es beginnt kein Failover.',
     'no-majority': 'Ohne Mehrheit kann niemand gewählt werden.',
-    'too-few-masters': 'Für ein Failover sind zu wenige Master übrig.',
+    'too-few-masters': 'Nur Master mit Slots stimmen ab; zu wenige sind übrig.',
     'mass-lost': 'Summe und Gewicht gingen verloren: Die Schätzungen bleiben falsch.',
     'no-answers': 'Das Schreiben ist gescheitert, und kein Knoten hat den Wert.',
   },

@@ -162,7 +162,7 @@ export const storyLines = {
     'no-live-nodes': 'kein Knoten läuft',
     'update-lost': 'kein laufender Knoten hat es',
     'no-majority': 'keine Mehrheit',
-    'too-few-masters': 'zu wenige Master',
+    'too-few-masters': 'zu wenige Master mit Slots',
     'no-replica': 'keine Replik',
     'replica-too-old': 'Replik zu alt',
     'failover-disabled': 'Failover ist aus',

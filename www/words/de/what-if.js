@@ -316,7 +316,7 @@ export const whatIf = {
     'tombstones-expired': 'Die Tombstones liefen ab, als ein Knoten den Wert noch hatte.',
     'master-replaced': 'Ein Master kam leer zurück, bevor er als tot galt: Es beginnt kein Failover.',
     'no-majority': 'Für eine Wahl sind zu wenige Stimmberechtigte übrig.',
-    'too-few-masters': 'Diese Knoten bilden weniger als drei Master, und ein Failover braucht drei.',
+    'too-few-masters': 'Nur Master mit Slots stimmen ab, und ein Failover braucht mindestens drei.',
     unwatched: 'Einen der ausgefallenen Knoten überwacht kein laufender.',
     'mass-lost': 'Ein Teil der Summe ging verloren.',
   },

@@ -289,7 +289,7 @@ export const question = {
     'tombstones-expired': 'The tombstones expired while a node still had the value.',
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Without a majority, nobody can be elected.',
-    'too-few-masters': 'Too few masters are left for a failover.',
+    'too-few-masters': 'Only masters with slots vote, and too few are left.',
     'mass-lost': 'Sum and weight were lost, so the estimates stay wrong.',
     'no-answers': 'The write failed, and no node has it.',
   }),

@@ -178,7 +178,7 @@ export const storyLines = {
     'no-live-nodes': 'no live nodes',
     'update-lost': 'no live node has it',
     'no-majority': 'no majority',
-    'too-few-masters': 'too few masters',
+    'too-few-masters': 'too few masters with slots',
     'no-replica': 'no replica',
     'replica-too-old': 'replica too old',
     'failover-disabled': 'failover is off',

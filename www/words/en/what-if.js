@@ -346,7 +346,7 @@ export const whatIf = {
     'tombstones-expired': 'The tombstones expired while a node still had the value.',
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Too few voters are left for an election.',
-    'too-few-masters': 'These nodes form fewer than three masters, and a failover needs three.',
+    'too-few-masters': 'Only masters with slots can vote, and a failover needs at least three.',
     unwatched: 'No live node watches one of the failed nodes.',
     'mass-lost': 'Part of the sum was lost.',
   },

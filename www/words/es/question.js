@@ -300,7 +300,7 @@ export const question = {
     'tombstones-expired': 'Las lápidas caducaron cuando un nodo aún tenía el valor.',
     'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'Sin mayoría no se puede elegir a nadie.',
-    'too-few-masters': 'No quedan maestros suficientes para un failover.',
+    'too-few-masters': 'Solo votan los maestros con slots, y no quedan suficientes.',
     'mass-lost': 'Se perdieron suma y peso: las estimaciones seguirán mal.',
     'no-answers': 'La escritura falló, y ningún nodo la tiene.',
   },

@@ -176,7 +176,7 @@ export const storyLines = {
     'no-live-nodes': 'no hay nodos vivos',
     'update-lost': 'ningún nodo vivo la tiene',
     'no-majority': 'sin mayoría',
-    'too-few-masters': 'faltan maestros',
+    'too-few-masters': 'faltan maestros con slots',
     'no-replica': 'sin réplica',
     'replica-too-old': 'réplica demasiado antigua',
     'failover-disabled': 'relevo desactivado',

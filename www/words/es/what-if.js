@@ -323,7 +323,7 @@ export const whatIf = {
     'tombstones-expired': 'Las lápidas caducaron cuando un nodo aún tenía el valor.',
     'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'No quedan votantes suficientes para una elección.',
-    'too-few-masters': 'Estos nodos forman menos de tres maestros, y un failover necesita tres.',
+    'too-few-masters': 'Solo votan los maestros con slots, y un failover necesita al menos tres.',
     unwatched: 'Ningún nodo activo vigila a uno de los nodos que fallaron.',
     'mass-lost': 'Se perdió parte de la suma.',
   },
