@@ -316,7 +316,7 @@ fn instead(question: &ActionQuestion, outcome: QuestionOutcome) -> &'static str 
     match outcome {
         QuestionOutcome::Refused => "The write was refused, so nothing changed.",
         QuestionOutcome::Unnoticed => "No node had noticed the absence.",
-        QuestionOutcome::TimedOut => "The manual failover timed out, so nothing changed.",
+        QuestionOutcome::TimedOut => "The manual failover timed out.",
         QuestionOutcome::Unaffected => match (question.action, question.kind) {
             (QuestionAction::Rolling, QuestionKind::Leader) => "The leader was unaffected.",
             (QuestionAction::Rolling, QuestionKind::Service) => "The masters were unaffected.",

@@ -173,7 +173,11 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
         (Some(Action::Join), ..) => format!("Told {nodes} to join"),
         (Some(Action::Leave), ..) => format!("Told {nodes} to leave"),
         (Some(Action::Rolling), ..) => format!("Began a rolling restart of {nodes}"),
-        (Some(Action::Failover), ..) => format!("Told {nodes} to take over"),
+        (Some(Action::Failover), ..) if done.command.contains("takeover") => {
+            format!("Told {nodes} to take over without a vote")
+        }
+        (Some(Action::Failover), ..) if done.command.contains("force") => format!("Told {nodes} to force a failover"),
+        (Some(Action::Failover), ..) => format!("Told {nodes} to fail over"),
         _ => command.map(|command| describe_command(command, done, is_refused)).unwrap_or_default(),
     }
 }

@@ -1,4 +1,5 @@
 /** Puts the steps of the engine's narrative into words. */
+import { failoverKind } from '../engine/questions.js';
 import { narrativeOf } from '../stage/narrative.js';
 import { serviceAt, serviceName } from '../stage/operations.js';
 import { words } from '../words/words.js';
@@ -30,6 +31,7 @@ function actionText(question) {
   const { action, link, newcomer } = question;
   const say = words.question;
   if (link) return say.link[action === 'cut' ? 'cut' : 'restored'](link);
+  if (action === 'failover') return say.actions[failoverKind(question)](question);
   return newcomer ? say.newcomer.added(newcomer.node) : versionText(question) || say.actions[action](question);
 }
 

@@ -1,5 +1,6 @@
 /** Puts the lines of the engine's story into words. */
 import { numberedNodes } from '../engine/acts.js';
+import { failoverKind } from '../engine/questions.js';
 import { accusesLiveNodes } from '../stage/beliefs.js';
 import { isFresh, lookupResultText, serviceAt, serviceName } from '../stage/operations.js';
 import { durationText } from '../stage/question.js';
@@ -165,6 +166,7 @@ function actionText(app, action, result) {
   };
   if (verb === null || verb === 'start' || verb === 'set')
     return commandText(app, action, facts, result?.type === 'refused');
+  if (verb === 'failover') return say.actions[failoverKind(action)](facts);
   return say.actions[verb === 'isolate' || verb === 'cut' ? 'partition' : verb](facts);
 }
 

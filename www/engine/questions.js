@@ -68,3 +68,12 @@ export function stageQuestions(engine) {
     questions: report.questions.map((one) => (one.rumor ? { ...one.rumor, rumor: one.rumor } : one)),
   };
 }
+
+/**
+ * Returns the kind of a manual failover, as the key of its wording.
+ * @param {{ command: string }} action
+ */
+export function failoverKind({ command }) {
+  if (command.includes('takeover')) return 'takeover';
+  return command.includes('force') ? 'forcedFailover' : 'failover';
+}

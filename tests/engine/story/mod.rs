@@ -7,6 +7,8 @@ mod cases;
 #[cfg(feature = "cli")]
 mod edge_cases;
 #[cfg(feature = "cli")]
+mod failovers;
+#[cfg(feature = "cli")]
 mod merges;
 #[cfg(feature = "cli")]
 mod operators;

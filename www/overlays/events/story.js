@@ -32,6 +32,8 @@ function isRaisedBy({ id, rumor, start }, { event, at }) {
  */
 export function tellsOf(question, line) {
   if (!question || line.event.type !== 'action') return false;
+  // The outage goes on after a failover has timed out, and its end is news of its own.
+  if (question.outcome === 'timed-out') return isRaisedBy(question, line);
   const { result } = line;
   const hasSameAnswer = result?.type === 'count' && result.kind === question.kind && result.at === question.end;
   const hasSameOutage = question.outage_cause !== null && timedFrom(question) === line.at;

@@ -248,6 +248,8 @@ export const question = {
     leave: (q) => `Du hast ${named(q.subjects)} abgemeldet.`,
     rolling: () => 'Du hast einen Rolling Restart begonnen.',
     failover: (q) => `Du hast ${named(q.subjects)} angewiesen zu übernehmen.`,
+    forcedFailover: (q) => `Du hast ${named(q.subjects)} angewiesen, ein Failover zu erzwingen.`,
+    takeover: (q) => `Du hast ${named(q.subjects)} angewiesen, ohne Wahl zu übernehmen.`,
     repair: () => 'Du hast eine Reparatur gestartet.',
     set: (q) =>
       q.command === 'anti-entropy on' ? 'Du hast Anti-Entropie eingeschaltet.' : 'Du hast eine Einstellung geändert.',

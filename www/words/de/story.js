@@ -97,6 +97,8 @@ export const storyLines = {
     leave: (a) => `${subject(a)} abgemeldet`,
     rolling: (_action) => 'Rolling Restart begonnen',
     failover: (a) => `Failover ${place(a)} angefordert`,
+    forcedFailover: (a) => `Erzwungenes Failover ${place(a)}`,
+    takeover: (a) => `Übernahme ohne Wahl ${place(a)}`,
     repair: (_action) => 'Reparatur gestartet',
   },
   cutLink: (link) => `Verbindung ${link} getrennt`,

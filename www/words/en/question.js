@@ -234,7 +234,7 @@ function partitioned({ sides }) {
   return lone ? `You cut off ${sideName(lone.nodes)}.` : 'You partitioned the cluster.';
 }
 
-/** @type {Record<QuestionAction, Sentence>} */
+/** @type {Record<QuestionAction | 'forcedFailover' | 'takeover', Sentence>} */
 const actions = {
   start: () => 'Each node starts with its own number.',
   inject(q) {
@@ -263,7 +263,9 @@ const actions = {
   join: (q) => `You told ${named(q.subjects)} to join.`,
   leave: (q) => `You told ${named(q.subjects)} to leave.`,
   rolling: () => 'You began a rolling restart.',
-  failover: (q) => `You told ${named(q.subjects)} to take over.`,
+  failover: (q) => `You told ${named(q.subjects)} to fail over.`,
+  forcedFailover: (q) => `You told ${named(q.subjects)} to force a failover.`,
+  takeover: (q) => `You told ${named(q.subjects)} to take over without a vote.`,
   repair: () => 'You started a repair.',
   set: (q) => (q.command === 'anti-entropy on' ? 'You turned anti-entropy on.' : 'You changed a setting.'),
 };

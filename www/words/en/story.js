@@ -81,7 +81,12 @@ export const storyLines = {
   title: 'Story of this run',
   open: 'Show the story of this run',
 
-  /** @type {Record<Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut'>, (action: ActionFacts) => string>} */
+  /**
+   * @type {Record<
+   *   Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut'> | 'forcedFailover' | 'takeover',
+   *   (action: ActionFacts) => string
+   * >}
+   */
   actions: {
     inject: (a) => `Injected ${a.value || 'an update'} at ${target(a)}`,
     write: (a) => `${a.isItem ? 'Added' : 'Wrote'} ${a.value || 'a value'} at ${target(a)}`,
@@ -100,7 +105,9 @@ export const storyLines = {
     join: (a) => (a.isNew ? `Added ${named(a.nodes)}` : `Told ${target(a)} to join`),
     leave: (a) => `Told ${target(a)} to leave`,
     rolling: (_action) => 'Began a rolling restart',
-    failover: (a) => `Told ${target(a)} to take over`,
+    failover: (a) => `Told ${target(a)} to fail over`,
+    forcedFailover: (a) => `Told ${target(a)} to force a failover`,
+    takeover: (a) => `Told ${target(a)} to take over without a vote`,
     repair: (_action) => 'Started a repair',
   },
   cutLink: (/** @type {string} */ link) => `Cut link ${link}`,

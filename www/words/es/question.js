@@ -264,6 +264,8 @@ export const question = {
     leave: (q) => `Has pedido ${toNamed(q.subjects)} que ${bySubjects(q, 'salga', 'salgan')}.`,
     rolling: () => 'Has iniciado un reinicio escalonado.',
     failover: (q) => `Has pedido ${toNamed(q.subjects)} que ${bySubjects(q, 'tome', 'tomen')} el relevo.`,
+    forcedFailover: (q) => `Has pedido ${toNamed(q.subjects)} un failover forzado.`,
+    takeover: (q) => `Has pedido ${toNamed(q.subjects)} un relevo sin votación.`,
     repair: () => 'Has iniciado una reparación.',
     set: (q) => (q.command === 'anti-entropy on' ? 'Has activado la antientropía.' : 'Has cambiado un ajuste.'),
   },

@@ -13,7 +13,8 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
         _ if has_removal(question) => None,
         Some(QuestionOutcome::Refused) => verdict(is_refused(cluster, question, clients), || "it was taken".into()),
         Some(QuestionOutcome::TimedOut) => {
-            let fork = cluster.fork_at(micros(question.end?));
+            // A failover has 5 s. An automatic election may promote the replica later.
+            let fork = cluster.fork_at(micros(question.end?.min(question.start + 5e6)));
             let is_replica = question.subjects.iter().any(|node| fork.state().ask(question, node.number()).is_none());
             verdict(is_replica, || "it has taken over".into())
         }

@@ -26,6 +26,8 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     let (kind, has_left) = kind_of(world, &question.raised.topic);
     let since = micros(question.raised.start);
     let (ending, at) = match poll.outlook.state() {
+        // A manual failover ends with its timeout, even if the outage goes on.
+        _ if let Some(at) = question.timed_out => (StoryEnding::Answered, micros(at)),
         QuestionState::Answered => {
             // There is no recorded end time if the cluster was only waiting for a rolling restart to finish.
             let end = question.end().unwrap_or(question.raised.earliest_end.max(question.raised.start));
@@ -37,7 +39,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         QuestionState::Open => (StoryEnding::Interrupted, micros(world.now())),
     };
     let (reason, waiting) = match poll.outlook {
-        Outlook::Never(reason) => (Some(reason), None),
+        Outlook::Never(reason) if ending == StoryEnding::Stuck => (Some(reason), None),
         Outlook::Waiting(waiting) if ending == StoryEnding::Stuck => (None, Some(waiting)),
         _ => (None, None),
     };

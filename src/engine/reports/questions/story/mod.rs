@@ -294,9 +294,15 @@ impl StoryWriter {
             replaced: (from != NodeId::NOBODY).then_some(from),
             role: if scene.world.has_shards() { NodeRole::Master } else { NodeRole::Leader },
         };
-        match self.watches.iter_mut().find(|watch| watch.expects(scene, &takeover)) {
+        // A forced failover comes before the fault that it answers. Otherwise, the earliest action is the cause.
+        let causes = self.watches.iter_mut().filter(|watch| watch.expects(scene, &takeover));
+        match causes.min_by_key(|watch| !watch.is_forced_failover(scene)) {
             Some(watch) => watch.takeovers.push(takeover),
             None => self.lines.add_takeover(scene.world, takeover),
+        }
+        // An automatic election has overtaken these.
+        for watch in self.watches.extract_if(.., |watch| watch.awaits_promotion(scene, node)) {
+            watch.freeze(&mut self.lines, None);
         }
     }
 

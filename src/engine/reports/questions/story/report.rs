@@ -250,7 +250,7 @@ pub struct StoryCount {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum StoryEnding {
-    /// The cluster converged.
+    /// The cluster converged, or a manual failover timed out.
     Answered,
     /// The cluster could not converge without another action.
     Stuck,

@@ -10,6 +10,7 @@ use crate::engine::reports::questions::report::{QuestionAction as Action, Questi
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Reason;
+use crate::sim::command::{Command, Own};
 use crate::time::Instant;
 
 /// The effect of a later command on a line that is waiting for its result.
@@ -70,10 +71,10 @@ impl Watch {
     /// Checks the action's progress after a handler has run, and returns its result once that is final.
     pub fn final_answer(&mut self, scene: &Scene<'_>) -> Option<StoryCount> {
         let world = scene.world;
-        if self.has_lasting_answer(world) {
+        let question = count::as_shown(scene.question(self));
+        if self.has_lasting_answer(world) || question.timed_out.is_some() {
             return Some(self.count(scene));
         }
-        let question = count::as_shown(scene.question(self));
         if !question.is_answered(world) {
             self.answer = None;
             return None;
@@ -136,6 +137,20 @@ impl Watch {
         }
     }
 
+    /// Returns whether the action is a manual failover at `node` that has promoted no replica yet.
+    pub fn awaits_promotion(&self, scene: &Scene<'_>, node: NodeId) -> bool {
+        let raised = &scene.question(self).raised;
+        raised.action == Action::Failover && self.takeovers.is_empty() && raised.subjects.contains(&node)
+    }
+
+    /// Returns whether the action is a manual failover that works without the master's help.
+    pub fn is_forced_failover(&self, scene: &Scene<'_>) -> bool {
+        let raised = &scene.question(self).raised;
+        let is_forced = |own: &Own| own.deed == "takeover" || !own.words.is_empty();
+        raised.action == Action::Failover
+            && matches!(&scene.world.commands()[raised.acted - 1].command, Command::Own(own) if is_forced(own))
+    }
+
     /// Returns whether the action should be listed without a result because `node` has stopped.
     pub fn is_ended_by_stop(&self, scene: &Scene<'_>, node: NodeId) -> bool {
         let question = count::as_shown(scene.question(self));
@@ -145,6 +160,7 @@ impl Watch {
         let Raised { topic, action, subjects, .. } = &question.raised;
         match topic {
             Topic::Back(nodes) if nodes.binary_search(&node).is_ok() => true,
+            _ if *action == Action::Failover && *subjects == [node] => true,
             // Stopping this node was the purpose of the action.
             _ if matches!(action, Action::Kill | Action::Leave) && subjects.binary_search(&node).is_ok() => false,
             // If all nodes are informed only because the last uninformed one has stopped, that is not a result.
@@ -173,6 +189,11 @@ impl Watch {
         let is_stuck = after.ending == StoryEnding::Stuck;
         let is_write = before.kind.is_about_write();
 
+        // A replica runs one manual failover at a time, so a new one replaces the last.
+        let failover = acted.raised().filter(|new| new.action == Action::Failover);
+        if failover.is_some_and(|new| new.subjects.iter().any(|node| self.awaits_promotion(scene, *node))) {
+            return CommandEffect::Discard;
+        }
         // If the command itself ends the wait, as by killing the last uninformed node, keep the count from before it.
         if after.ending == StoryEnding::Answered || after.reason == Some(Reason::Overwritten) {
             return CommandEffect::Freeze;

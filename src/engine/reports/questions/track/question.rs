@@ -60,7 +60,7 @@ pub(crate) struct Question {
     /// handles its inbox in zero simulated time.
     held_before: bool,
     /// When a manual failover timed out, if one did.
-    timed_out: Option<Instant>,
+    pub timed_out: Option<Instant>,
     /// For a value that was written at several nodes at once, tracks who has it from any writer. See
     /// [`ActionQuestion::rumor`].
     pub rumor: Option<Box<Question>>,
@@ -386,7 +386,7 @@ impl Question {
         use QuestionAction::{Failover, Inject, Join, Leave, Remove, Restart, Resume, Start, Write};
         match (&self.raised.topic, self.raised.action) {
             (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
-            _ if self.timed_out.is_some() && self.timed_out == self.stopwatch.end() => Some(QuestionOutcome::TimedOut),
+            _ if self.timed_out.is_some() => Some(QuestionOutcome::TimedOut),
             _ if self.incumbents.is_some() && self.is_answered(world) => Some(QuestionOutcome::Unaffected),
             _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
             _ if !self.held_before || self.expects_news(world) => None,
@@ -419,6 +419,8 @@ impl Question {
         if question.reason == Some(Reason::NoMajority) {
             question.leaderless = failover::leaderless_datacenters(world);
         }
+        // If the outage is stuck, its reason says more than the timeout of a failover.
+        let outcome = self.outcome(world).filter(|outcome| !(is_stuck && *outcome == QuestionOutcome::TimedOut));
         ActionQuestion {
             id,
             kind: raised.topic.kind(),
@@ -433,7 +435,7 @@ impl Question {
             start: micros(raised.start),
             aftermath_end: micros(self.stopwatch.aftermath_end),
             relapses: self.stopwatch.relapses.clone(),
-            outcome: question.outcome.or_else(|| self.outcome(world)),
+            outcome: question.outcome.or(outcome),
             revision: self.record.revision,
             cleared_before: self.record.cleared_before,
             steps: self.steps.clone(),
