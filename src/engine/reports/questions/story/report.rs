@@ -51,7 +51,8 @@ pub struct StoryLine {
 pub enum StoryEvent {
     /// A command, several kills or restarts in a row, or a write in a recording of real nodes.
     Action(StoryAction),
-    /// Running nodes were marked dead. Further ones are added to this line until the network or a setting changes.
+    /// Running nodes were marked dead. Further ones are added to this line until the network or a setting changes,
+    /// unless that happens during a rolling restart.
     #[non_exhaustive]
     FalseDeath { nodes: NodeSet },
     /// Nodes became leader or master, `count` times before the next command. The latest few are listed.

@@ -3,8 +3,8 @@
 //!
 //! After a rolling restart, only a leave excuses a verdict by nodes that probe each other, so that the count is
 //! otherwise that of the metric `false_positives`. Other detectors mark a restarted node down by design, so the usual
-//! rule applies to them. It also applies again after a split, a pause or a changed setting, and after any command that
-//! comes after the restarts' timeouts.
+//! rule applies to them. It also applies again after a split or a pause, and after any command that comes after the
+//! restarts' timeouts.
 
 use super::lines::Lines;
 use super::watch::is_repair;
@@ -47,8 +47,10 @@ pub(super) struct Verdicts {
     aftermaths: Vec<Aftermath>,
     /// The latest command, if it is a rolling restart for which [`counts_every_verdict`] holds.
     rolling: Option<Raised>,
-    /// When the timeouts of such a rolling restart end. Set for as long as every verdict counts.
+    /// When the timeouts of such a rolling restart end. Cleared by the first command after that.
     storm_end: Option<Instant>,
+    /// Whether every verdict still counts.
+    counts_all: bool,
 }
 
 impl Verdicts {
@@ -67,15 +69,16 @@ impl Verdicts {
         self.leaving.retain(|node| world.is_up(*node));
         self.aftermaths.retain(|aftermath| world.now() <= aftermath.until);
         self.rolling = raised.filter(|raised| raised.action == Action::Rolling && counts_every_verdict(world)).cloned();
-        let is_setting = action.action == Some(Action::Set);
-        self.storm_end.take_if(|end| is_setting || world.now() > *end || !counts_every_verdict(world));
-        // A storm keeps its line through a cut or heal that leaves the cluster connected.
-        let is_network_cause = action.action.is_some_and(is_about_network) && self.storm_end.is_none();
-        if self.rolling.is_some() || is_setting || is_network_cause {
+        self.storm_end.take_if(|end| world.now() > *end);
+        self.counts_all &= self.storm_end.is_some() && counts_every_verdict(world);
+        // A storm keeps its line through other commands, because a new line would list the same victims again.
+        let is_new_cause = action.action.is_some_and(|action| action == Action::Set || is_about_network(action));
+        if self.rolling.is_some() || is_new_cause && self.storm_end.is_none() {
             lines.close_false_deaths();
         }
         if let Some(rolling) = &self.rolling {
             self.storm_end = self.storm_end.max(Some(rolling.earliest_end + world.detection_time()));
+            self.counts_all = true;
             // These restarts excuse nothing, even once the usual rule applies again.
             return;
         }
@@ -85,7 +88,7 @@ impl Verdicts {
         };
         match *action {
             // A split would have ended the storm's count, so this heal has no partition's timeouts to excuse.
-            Action::Heal if self.storm_end.is_some() => {}
+            Action::Heal if self.counts_all => {}
             action if is_repair(action) => add_aftermath(world.now()),
             Action::Rolling => add_aftermath(*earliest_end),
             Action::Leave => self.leaving.extend(subjects),
@@ -120,7 +123,7 @@ impl Verdicts {
         if self.leaving.contains(&subject) {
             return;
         }
-        if self.storm_end.is_some() && world.is_up(subject) {
+        if self.counts_all && world.is_up(subject) {
             return lines.add_false_death(world, subject);
         }
         // Ignore a node that only learned of the death from a peer, or loaded it from disk at startup.
