@@ -347,6 +347,10 @@ fn outcome(question: &ActionQuestion) -> String {
     };
     match (question.end, question.reason, question.waiting) {
         (Some(end), ..) if end == question.start => "That took effect at once.".into(),
+        (Some(end), ..) if let Some(downtime) = question.downtime => {
+            let seconds = (end - question.start) / 1e6;
+            format!("The restarts took {seconds:.3} s, with {:.3} s of downtime.", downtime / 1e6)
+        }
         (Some(end), ..) => format!("That took {:.3} s.", (end - question.start) / 1e6),
         (_, Some(Reason::Unwatched), _) => format!("{verdict}: no live node watches {}.", nodes(&question.unwatched)),
         (_, Some(reason), _) => format!("{verdict}: {}.", because(reason)),

@@ -12,7 +12,7 @@ use crate::report::Reason;
 use serde_json::Value;
 
 /// The names of the JSON fields that hold a time, at any depth within a line of the story.
-const TIME_FIELDS: [&str; 6] = ["at", "since", "answered_at", "probe_period", "duration", "moved"];
+const TIME_FIELDS: [&str; 7] = ["at", "since", "answered_at", "probe_period", "duration", "moved", "downtime"];
 
 /// Formats a run's actions and their results as a paragraph that starts with an empty line. Returns an empty string if
 /// the story has no lines.
@@ -260,6 +260,7 @@ fn result(count: &StoryCount) -> String {
             Kind::Service => "the masters were unaffected".into(),
             _ => "no change".into(),
         },
+        (None, _) if let Some(downtime) = count.downtime => format!("{:.3} s of downtime in total", downtime / 1e6),
         (None, StoryEnding::Answered) => format!("{tally} {}", duration(count.since, count.at)),
         (None, StoryEnding::Stuck) if count.is_majority => format!("{tally}, a majority"),
         (None, StoryEnding::Stuck) if count.down.count > 0 => format!("{tally}; still down: {}", named(&count.down)),

@@ -214,6 +214,10 @@ function countResult(tally, action) {
   const state = say.states[kind](facts);
   const last = takeovers.at(-1);
   const tookOver = last && say.within(takeovers.map(say.takeover).join(', '), durationText(last.at - since));
+  if (tally.downtime !== undefined) {
+    const parts = [...takeovers.map(say.takeover), say.downtime(durationText(tally.downtime))];
+    return { result: parts.join(', '), tone: 'plain' };
+  }
   if (ending === 'answered') {
     // The action names the update, or else the line above does.
     const isEvident = kind === 'update' && (action.action === 'inject' || action.action === 'set');

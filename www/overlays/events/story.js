@@ -47,7 +47,7 @@ export function tellsOf(question, line) {
  */
 export function repeatsCount(question, { result }) {
   if (result?.type !== 'count' || result.ending !== 'answered') return false;
-  if (result.outcome || result.takeovers.length > 0) return false;
+  if (result.outcome || result.downtime || result.takeovers.length > 0) return false;
   const isSameCount = result.kind === question.kind && result.yes === question.yes && result.total === question.total;
   return isSameCount && result.since === timedFrom(question) && result.at === question.end;
 }

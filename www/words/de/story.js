@@ -185,6 +185,7 @@ export const storyLines = {
     'timed-out': 'Zeit abgelaufen',
     unaffected: 'keine Änderung',
   },
+  downtime: (/** @type {string} */ time) => `${time} Ausfallzeit`,
   unaffected: { leader: 'der Leader war nicht betroffen', service: 'die Master waren nicht betroffen' },
   takeover({ node, replaced, role }) {
     if (role === 'leader') return `Knoten ${node} ${node === replaced ? 'wiedergewählt' : 'gewählt'}`;

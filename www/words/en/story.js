@@ -201,6 +201,7 @@ export const storyLines = {
     commit: 'needs a commit',
   }),
   outcomes: { refused: 'failed', unnoticed: 'unnoticed', 'timed-out': 'timed out', unaffected: 'no change' },
+  downtime: (/** @type {string} */ time) => `${time} of downtime`,
   unaffected: { leader: 'the leader was unaffected', service: 'the masters were unaffected' },
   /** @param {Takeover} takeover */
   takeover({ node, replaced, role }) {

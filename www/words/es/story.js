@@ -199,6 +199,7 @@ export const storyLines = {
     'timed-out': 'plazo agotado',
     unaffected: 'sin cambios',
   },
+  downtime: (/** @type {string} */ time) => `${time} sin servicio`,
   unaffected: { leader: 'no afectó al líder', service: 'no afectó a los maestros' },
   takeover({ node, replaced, role }) {
     if (role === 'leader') return `nodo ${node} ${node === replaced ? 'reelegido' : 'elegido'}`;

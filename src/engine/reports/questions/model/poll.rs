@@ -135,6 +135,7 @@ impl Poll {
             rumor: None,
             series: Vec::new(),
             interrupts: false,
+            downtime: None,
             outage_cause: None,
             is_unwritten: false,
             version: None,

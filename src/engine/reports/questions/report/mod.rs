@@ -165,6 +165,10 @@ pub struct ActionQuestion {
     pub writes: Vec<StoreWrite>,
     /// Under a merge rule, the writes that the question tracks. `None` for a deletion.
     pub merge: Option<MergedWrites>,
+    /// Once a rolling restart is over, the total length of its outages, if a leader or master was lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub downtime: Option<f64>,
     /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. A partition
     /// stops being the cause at a heal, another partition, or the loss of a master or leader on the majority side.
     pub outage_cause: Option<OutageCause>,

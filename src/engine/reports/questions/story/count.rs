@@ -82,6 +82,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         repaired,
         has_left,
         takeovers: Vec::new(),
+        downtime: question.downtime(world),
     }
 }
 

@@ -243,6 +243,10 @@ pub struct StoryCount {
     pub is_majority: bool,
     /// The takeovers from nodes that the action stopped or cut off, or that followed when it unblocked a stuck outage.
     pub takeovers: Vec<Takeover>,
+    /// Once a rolling restart is over, the total length of its outages, if a leader or master was lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub downtime: Option<f64>,
 }
 
 /// How the tracking of an action's effect ended.

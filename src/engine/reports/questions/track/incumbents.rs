@@ -1,14 +1,20 @@
-//! Tracks whether the leaders or masters keep serving throughout a rolling restart.
+//! Measures how long the cluster lacks a leader or master during a rolling restart.
 
 use crate::engine::reports::questions::action::raised::Raised;
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::report::{NodeAnswer, QuestionAction};
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
+use crate::time::{Duration, Instant};
 
-/// The leaders or masters at the start of a rolling restart.
+/// The leaders or masters during a rolling restart. An outage lasts from the loss of one until the cluster recovers.
 #[derive(Clone)]
-pub(super) struct Incumbents(Vec<NodeId>);
+pub(super) struct Incumbents {
+    nodes: Vec<NodeId>,
+    outage_start: Option<Instant>,
+    /// The total length of the outages that have ended, if there were any.
+    pub downtime: Option<Duration>,
+}
 
 impl Incumbents {
     /// Returns `None` for any other action, and if an outage is already under way.
@@ -16,12 +22,22 @@ impl Incumbents {
         if raised.action != QuestionAction::Rolling || !raised.is_about_outage() || poll.outlook != Outlook::Answered {
             return None;
         }
-        Some(Self(world.nodes().filter(|node| is_serving(world, poll, *node)).collect()))
+        Some(Self { nodes: serving(world, poll), outage_start: None, downtime: None })
     }
 
-    pub fn are_serving(&self, world: &dyn World, poll: &Poll) -> bool {
-        self.0.iter().all(|node| is_serving(world, poll, *node))
+    pub fn observe(&mut self, world: &dyn World, poll: &Poll) {
+        if !self.nodes.iter().all(|node| is_serving(world, poll, *node)) {
+            self.outage_start.get_or_insert(world.now());
+        }
+        if let Some(start) = self.outage_start.take_if(|_| poll.outlook == Outlook::Answered) {
+            self.downtime = Some(self.downtime.unwrap_or(Duration::ZERO) + world.now().since(start));
+            self.nodes = serving(world, poll);
+        }
     }
+}
+
+fn serving(world: &dyn World, poll: &Poll) -> Vec<NodeId> {
+    world.nodes().filter(|node| is_serving(world, poll, *node)).collect()
 }
 
 fn is_serving(world: &dyn World, poll: &Poll, node: NodeId) -> bool {

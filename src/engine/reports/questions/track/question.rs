@@ -53,7 +53,6 @@ pub(crate) struct Question {
     steps: Vec<QuestionStep>,
     informed: Option<InformedNodes>,
     accusers: Option<Accusers>,
-    /// Set until one of them stops serving.
     incumbents: Option<Incumbents>,
     pub introductions: Introductions,
     /// Whether the tracked condition already held before the action. The end time cannot tell, because a resumed node
@@ -273,8 +272,10 @@ impl Question {
         }
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
         // An outage after the answer belongs to a later action.
-        if self.stopwatch.end().is_none() {
-            self.incumbents.take_if(|incumbents| !incumbents.are_serving(world, &self.poll));
+        if let Some(incumbents) = &mut self.incumbents
+            && self.stopwatch.end().is_none_or(|end| end == world.now())
+        {
+            incumbents.observe(world, &self.poll);
         }
         if self.stopwatch.end() == Some(world.now()) && self.final_count().is_none() {
             let awareness = self.awareness(world, sides, &self.poll.answers);
@@ -381,13 +382,21 @@ impl Question {
         world.now() < self.stopwatch.aftermath_end && self.informed.as_ref().is_some_and(|all| all.expects_news(world))
     }
 
+    /// See [`ActionQuestion::downtime`].
+    pub fn downtime(&self, world: &dyn World) -> Option<f64> {
+        let downtime = self.incumbents.as_ref()?.downtime?;
+        self.is_answered(world).then_some(downtime.micros() as f64)
+    }
+
     /// Returns the outcome of an action that has no duration to measure, such as a refused write.
     pub fn outcome(&self, world: &dyn World) -> Option<QuestionOutcome> {
         use QuestionAction::{Failover, Inject, Join, Leave, Remove, Restart, Resume, Start, Write};
         match (&self.raised.topic, self.raised.action) {
             (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
             _ if self.timed_out.is_some() => Some(QuestionOutcome::TimedOut),
-            _ if self.incumbents.is_some() && self.is_answered(world) => Some(QuestionOutcome::Unaffected),
+            _ if self.incumbents.is_some() && self.is_answered(world) && self.downtime(world).is_none() => {
+                Some(QuestionOutcome::Unaffected)
+            }
             _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
             _ if !self.held_before || self.expects_news(world) => None,
             _ if FrozenTransfers::find(world, &self.raised).is_some() => None,
@@ -441,6 +450,7 @@ impl Question {
             steps: self.steps.clone(),
             gap,
             link: raised.link,
+            downtime: self.downtime(world),
             outage_cause: raised.outage_cause.clone(),
             merge: merge::describe(world, &spread::updates_of(&raised.topic, world)),
             is_unwritten: spread::is_unwritten(&raised.topic, world),
