@@ -257,3 +257,12 @@ fn a_clock_that_stops_at_zero_says_how_far_it_moved() {
     run.advance(Instant::ZERO + Duration::from_secs(11), u64::MAX);
     assert_eq!(story(&*run).lines[0].result, None::<StoryResult>);
 }
+
+#[test]
+fn a_join_is_announced_once_every_peer_has_heard_of_it() {
+    let mut run = begin("protocol dynamo; nodes 8; at 1s add-node");
+    run.seek(Instant::from_micros(10_000_000));
+    let question = run.reports().unwrap().questions().questions.remove(0);
+    let joined = story(&*run).lines.into_iter().find(|line| matches!(line.event, StoryEvent::Joined { .. }));
+    assert_eq!([Some(joined.unwrap().at), question.newcomer.unwrap().joined_at], [question.end; 2]);
+}

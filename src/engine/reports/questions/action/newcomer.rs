@@ -88,10 +88,14 @@ pub(crate) fn is_on_ring(world: &dyn World, node: NodeId) -> bool {
     is_known && ring_share(world, node) > Some(0.0)
 }
 
-/// Returns whether no running peer within reach lists `node` as joining. One that does would refuse the next join.
+/// Returns whether every running peer within reach has heard of `node`, and no longer lists it as joining.
 pub(crate) fn is_join_agreed(world: &dyn World, sides: &Sides, node: NodeId) -> bool {
     let is_near = |member: &NodeId| world.is_running(*member) && sides.side(*member) == sides.side(node);
-    world.is_running(node) && !world.nodes().filter(is_near).any(|member| world.lists_as_joining(member, node))
+    // A running node that is outside the cluster will never hear of the join.
+    let is_unaware =
+        |member| world.belief(member, node) == Belief::Unknown && world.belief(node, member) == Belief::Alive;
+    let disagrees = |member| is_unaware(member) || world.lists_as_joining(member, node);
+    world.is_running(node) && !world.nodes().filter(is_near).any(disagrees)
 }
 
 /// Returns a member that must agree before the added `node` can join the ring, but is down, paused or cut off.
