@@ -204,9 +204,13 @@ fn claim(question: &ActionQuestion) -> String {
 /// Returns what nodes have under a merge rule, such as "“A” and “B”". Returns `None` for a single, ordinary write.
 pub fn merged(merge: &MergedWrites) -> Option<String> {
     if merge.lost > 0 {
-        let noun = if merge.count - merge.lost == 1 { "write" } else { "writes" };
+        let writes = match merge.count - merge.lost {
+            0 => "any of the writes",
+            1 => "the surviving write",
+            _ => "the surviving writes",
+        };
         let total = merge.total.map(|total| format!("total: {total}; ")).unwrap_or_default();
-        return Some(format!("the surviving {noun} ({total}{} lost to an empty restart)", merge.lost));
+        return Some(format!("{writes} ({total}{} lost to an empty restart)", merge.lost));
     }
     let writes = match (merge.count, &merge.writes[..]) {
         (1, _) if !merge.is_counter => return None,

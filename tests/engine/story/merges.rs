@@ -118,3 +118,14 @@ fn increments_that_never_left_their_node_are_all_lost_to_an_empty_restart() {
         assert!(answer.contains(result), "{text}");
     }
 }
+
+#[test]
+fn no_write_survives_two_empty_restarts() {
+    let loss = "at 1s inject 1; at 1s kill 1; at 1s restart 1 empty";
+    let start = "protocol anti-entropy; nodes 4; set merge counter";
+    let last = replay_until("9s", &format!("{start}; {loss}; {loss}")).pop().unwrap();
+    assert!(last.contains("0 of 4 nodes had any of the writes (2 lost to an empty restart)"), "{last}");
+    // Every node gets node 2's write, so “0 of 4” is not about the surviving one.
+    let text = output(&["run", "--until", "9s"], &format!("{start}; at 0s inject 2; {loss}; {loss}"));
+    assert!(text.contains("0 of 4 nodes have all 3 writes"), "{text}");
+}

@@ -31,7 +31,7 @@ export function counterTotal(merge) {
 export function mergedWrites(merge, isBrief) {
   const { count: size, lost, writes, keeps_all: keepsAll, is_counter: isCounter } = merge;
   const noun = nounOf(merge);
-  if (lost > 0) {
+  if (lost > 0 && lost < size) {
     const surviving = size - lost > 1 ? `die übrigen ${noun}en` : `die übrige ${noun}`;
     return isBrief ? surviving : `${surviving} (${count(lost)} verloren)`;
   }

@@ -31,7 +31,8 @@ export function counterTotal(merge) {
 export function mergedWrites(merge, isBrief) {
   const { count: size, lost, writes, keeps_all: keepsAll, is_counter: isCounter } = merge;
   const noun = nounOf(merge);
-  if (lost > 0) return `the surviving ${noun}${size - lost > 1 ? 's' : ''}${isBrief ? '' : ` (${count(lost)} lost)`}`;
+  if (lost > 0 && lost < size)
+    return `the surviving ${noun}${size - lost > 1 ? 's' : ''}${isBrief ? '' : ` (${count(lost)} lost)`}`;
   const names = [...new Set(writes.map(({ name }) => name))];
   const several = size === 2 ? `both ${noun}s` : `all ${count(size)} ${noun}s`;
   const counted = size === 1 ? `the ${noun}` : several;

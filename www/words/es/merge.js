@@ -42,7 +42,7 @@ export function counterTotal(merge) {
  */
 export function mergedWrites(merge, isBrief) {
   const { count: size, lost, writes, is_counter: isCounter } = merge;
-  if (lost > 0) {
+  if (lost > 0 && lost < size) {
     const surviving = plural(size - lost, formsOf(merge).surviving);
     return isBrief ? surviving : `${surviving} (${plural(lost, { one: 'se perdió #', other: 'se perdieron #' })})`;
   }

@@ -3,6 +3,7 @@
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::report::{MergedWrite, MergedWrites, QuestionAction as Action};
 use crate::engine::reports::world::World;
+use crate::observe::tally::UpdateTally;
 use crate::protocol::{NodeId, Update};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,7 +73,7 @@ fn describe_versions(world: &dyn World, updates: &[Update], counts: fn(&u32, &u3
         true => Vec::from_iter(tally.order().iter().copied().filter(is_covered)),
         false => updates.to_vec(),
     };
-    let lost = if has_reused_version(world) { count_lost(&all, &erased) } else { 0 };
+    let lost = if has_reused_version(world) { count_lost(world, &all, &erased) } else { 0 };
     let is_listed = all.len() <= MAX_LISTED_WRITES && !all.iter().any(|write| world.is_removal(*write));
     let named = |write: &Update| {
         Some(MergedWrite { at: micros(tally.of(*write)?.born), node: write.subject, name: world.update_name(*write) })
@@ -107,20 +108,33 @@ fn erased_versions(world: &dyn World) -> BTreeSet<Update> {
     for write in tally.order() {
         last_versions.insert(write.subject, write.version);
     }
-    let are_all_up = world.nodes().all(|node| world.is_up(node));
-    let erased = tally.updates().iter().filter(|entry| {
-        // A node that is down may still have a version that had begun to spread.
-        let is_gone = entry.knowing == 0 && (entry.heard == 0 || are_all_up);
-        is_gone && entry.update.version > last_versions[&entry.update.subject]
-    });
+    let erased = tally
+        .updates()
+        .iter()
+        .filter(|entry| entry.update.version > last_versions[&entry.update.subject] && has_no_copy(world, entry));
     erased.map(|entry| entry.update).collect()
 }
 
-/// Returns how many of `writes` are lost, or 0 if all are: the question then reports that no node has the update.
-fn count_lost(writes: &[Update], erased: &BTreeSet<Update>) -> usize {
+/// Returns how many of `writes` are lost. Returns 0 if some survive but a tracked one does not: no node is counted
+/// then, so the count is not about the survivors.
+fn count_lost(world: &dyn World, writes: &[Update], erased: &BTreeSet<Update>) -> usize {
     // A node keeps only one write of each version.
-    let surviving = BTreeSet::from_iter(writes.iter().filter(|write| !erased.contains(write)));
-    if surviving.is_empty() { 0 } else { writes.len() - surviving.len() }
+    let remaining = BTreeSet::from_iter(writes.iter().filter(|write| !erased.contains(write)));
+    let is_gone = |write: Update| {
+        world.is_up(write.subject) && world.tally().of(write).is_some_and(|entry| has_no_copy(world, entry))
+    };
+    match remaining.iter().filter(|write| is_gone(***write)).count() {
+        // The question itself reports the loss of a single write.
+        gone if gone == remaining.len() && writes.len() > 1 => writes.len(),
+        0 if !remaining.is_empty() => writes.len() - remaining.len(),
+        _ => 0,
+    }
+}
+
+/// Returns whether no node has an update, except perhaps its writer while that is down.
+fn has_no_copy(world: &dyn World, entry: &UpdateTally) -> bool {
+    // A node that is down may still have a version that had begun to spread.
+    entry.knowing == 0 && (entry.heard == 0 || world.nodes().all(|node| world.is_up(node)))
 }
 
 fn agreed_total(world: &dyn World) -> Option<i32> {
