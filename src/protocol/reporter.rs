@@ -197,6 +197,11 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
+    /// Returns the result that this node has just reported as `reply`. Needed if one handler can end several lookups.
+    fn lookup_result_for(&self, node: &P::Node, reply: &str) -> Option<LookupResult> {
+        self.lookup_result(node)
+    }
+
     /// Returns the result that `message` carries, if it is the reply to a service lookup.
     fn lookup_reply(&self, message: &P::Message) -> Option<LookupResult> {
         None

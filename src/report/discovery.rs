@@ -34,8 +34,12 @@ pub struct LookupResult {
     pub asker: NodeId,
     /// The number of the service.
     pub service: u32,
-    /// The server that answered, or 0 if none was reachable.
+    /// The server that answered, or 0 if none did.
     pub server: NodeId,
+    /// The server at which the lookup timed out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub silent_server: Option<NodeId>,
     /// The nodes that the reply lists.
     pub passing: Vec<NodeId>,
     /// The nodes that the reply leaves out, because their health check has failed.

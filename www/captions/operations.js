@@ -49,7 +49,7 @@ function rollingScene({ run: { shown }, view }, { start, end, gap, victims }) {
 function lookupOutcome({ result, end }) {
   const say = words.services;
   if (!result || end === null) return '';
-  if (!result.server) return say.failed;
+  if (!result.server) return result.silent_server ? say.timedOut(result.silent_server) : say.failed;
   if (result.down.length > 0) return say.isStale(result.down);
   return result.critical.length > 0 ? say.leavesOut(result.critical) : say.lists(result.passing);
 }

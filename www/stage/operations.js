@@ -31,9 +31,9 @@ export const serviceAt = ({ count }, node) => ((node - 1) % count) + 1;
 export const serviceName = (service) => (service ? words.services.name(service) : words.services.unnamed);
 
 /** @param {LookupResult} result */
-export function lookupResultText({ server, passing, down }) {
+export function lookupResultText({ server, silent_server: silent, passing, down }) {
   const say = words.services;
-  if (!server) return say.noServer;
+  if (!server) return silent ? say.silentServer(silent) : say.noServer;
   return down.length > 0 ? say.stale(say.on(passing), down) : say.on(passing);
 }
 

@@ -193,7 +193,7 @@ pub(crate) trait World: Cluster {
     fn services(&self) -> Option<Services>;
     /// Returns the distinct reasons for which running nodes refuse clients.
     fn unavailability(&self) -> Vec<Unavailability>;
-    fn lookup_result(&self, node: NodeId) -> Option<LookupResult>;
+    fn lookup_result(&self, node: NodeId, reply: &str) -> Option<LookupResult>;
     fn lookup_replies(&self) -> Vec<LookupResult>;
     /// Returns the Merkle tree that `node` would compare with `peer` to repair `key`.
     fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle>;

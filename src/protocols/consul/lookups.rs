@@ -52,8 +52,10 @@ pub struct Found {
     pub named: Vec<Update>,
     /// The agents that were left out as unhealthy. This is only for display, and is not sent.
     critical: Vec<NodeId>,
-    /// The server that answered, or `NodeId::NOBODY` if none was reachable.
+    /// The server that answered, or `NodeId::NOBODY` if none did.
     by: NodeId,
+    /// The server at which the lookup timed out.
+    silent_server: Option<NodeId>,
     /// Whether the answering server considered itself the leader.
     is_leader: bool,
     /// The time since the answering server last heard from a leader, or `None` if it had not since it started.
@@ -75,6 +77,7 @@ impl Found {
             asker: self.asked.asker,
             service: self.asked.service,
             server: self.by,
+            silent_server: self.silent_server,
             passing: self.named.iter().map(|update| update.subject).collect(),
             critical: self.critical.clone(),
             down: Vec::new(),
@@ -85,6 +88,9 @@ impl Found {
     pub fn in_words(&self) -> String {
         let Asked { service, centre, .. } = self.asked;
         let place = format!("service {service} in datacenter {}", centre + 1);
+        if let Some(server) = self.silent_server {
+            return format!("{place}: server {server} did not answer");
+        }
         if self.by == NodeId::NOBODY {
             return format!("{place}: no server reachable");
         }
@@ -124,7 +130,7 @@ impl Consul {
     /// Starts a lookup at this agent.
     pub(super) fn ask(&self, node: &mut Node, ctx: &mut Ctx<'_>, words: &[String]) {
         let Some((named, zone)) = read_question(words) else { return };
-        let before = node.found.as_ref().map_or(0, |found| found.asked.service);
+        let before = node.found.last().map_or(0, |found| found.asked.service);
         let service = if named == 0 { before % self.services + 1 } else { named };
         let centre = match zone {
             0 => self.centres.of(ctx.me),
@@ -172,17 +178,18 @@ impl Consul {
         }
         let age = server.contact.map(|contact| ctx.steady.since(contact));
         let is_leader = server.raft.leader == Some(ctx.me);
-        let found = Found { asked, named, critical, by: ctx.me, is_leader, age, at: ctx.steady };
+        let found = Found { asked, named, critical, by: ctx.me, silent_server: None, is_leader, age, at: ctx.steady };
         self.hand_on(node, ctx, found);
     }
 
-    /// Ends a lookup with an empty result because no server is reachable.
-    pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked) {
+    /// Ends a lookup with an empty result, because `silent_server` did not answer or else no server is reachable.
+    pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked, silent_server: Option<NodeId>) {
         let found = Found {
             asked,
             named: Vec::new(),
             critical: Vec::new(),
             by: NodeId::NOBODY,
+            silent_server,
             is_leader: false,
             age: None,
             at: ctx.steady,
@@ -221,6 +228,7 @@ impl Consul {
         let index = node.lookups.iter().rposition(|(asked, _)| *asked == key);
         let command = index.map(|index| node.lookups.remove(index).1).unwrap_or_default();
         ctx.reply_to(command, found.in_words());
-        node.found = Some(found);
+        node.found.retain(|earlier| earlier.at == found.at);
+        node.found.push(*found);
     }
 }

@@ -99,8 +99,8 @@ pub struct Node {
     registered: bool,
     /// The latest known registration version of each agent's service.
     heard: Table<()>,
-    /// The result of the latest lookup started at this agent.
-    found: Option<Box<Found>>,
+    /// The results of this agent's lookups that ended last. Several can end at the same instant.
+    found: Vec<Found>,
     calls: Calls,
     /// The `ask` commands that await a result, oldest first, each with its lookup.
     lookups: Vec<(Asked, CommandId)>,
@@ -226,7 +226,7 @@ impl Protocol for Consul {
             version: 0,
             registered: true,
             heard: Table::default(),
-            found: None,
+            found: Vec::new(),
             calls: Calls::default(),
             lookups: Vec::new(),
             last_lookup: 0,
@@ -263,7 +263,7 @@ impl Protocol for Consul {
             self.wan.crashed(local, wan, &mut commons.wan);
         }
         node.left = 0;
-        node.found = None;
+        node.found.clear();
         node.calls = Calls::default();
         node.lookups.clear();
         if let Some(server) = &mut node.server {
@@ -464,7 +464,7 @@ impl Protocol for Consul {
     }
 
     fn answer(&self, node: &Node) -> Option<Answer> {
-        let found = node.found.as_ref()?;
+        let found = node.found.last()?;
         let all = self.centres.nodes(found.asked.centre).filter(|agent| self.service(*agent) == found.asked.service);
         Some(Answer { right: all.collect(), at: found.at })
     }
@@ -476,7 +476,7 @@ impl Protocol for Consul {
         node.heard.fingerprint(hasher, |()| 0);
         node.server.iter().for_each(|server| server.fingerprint(hasher));
         node.calls.fingerprint(hasher);
-        node.found.iter().for_each(|found| hasher.add(found.at.micros()));
+        node.found.last().iter().for_each(|found| hasher.add(found.at.micros()));
     }
 
     fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {

@@ -48,7 +48,7 @@ impl Reporter<Self> for Consul {
             ),
         ];
         facts.extend(node.server.as_ref().map(|server| Fact::new("catalog", "Catalog", server.in_words(node.me))));
-        facts.extend(node.found.as_ref().map(|found| found.fact()));
+        facts.extend(node.found.last().map(|found| found.fact()));
         let pools = [("LAN", Some(&node.lan)), ("WAN", node.wan.as_deref())];
         for (pool, member) in pools {
             facts.extend(member.into_iter().flat_map(|member| self.wan.facts(member)).map(|fact| {
@@ -177,7 +177,11 @@ impl Reporter<Self> for Consul {
     }
 
     fn lookup_result(&self, node: &Node) -> Option<LookupResult> {
-        Some(node.found.as_ref()?.result())
+        Some(node.found.last()?.result())
+    }
+
+    fn lookup_result_for(&self, node: &Node, reply: &str) -> Option<LookupResult> {
+        Some(node.found.iter().rfind(|found| found.in_words() == reply)?.result())
     }
 
     fn lookup_reply(&self, message: &Message) -> Option<LookupResult> {

@@ -160,10 +160,10 @@ impl Consul {
         }
     }
 
-    /// Reports the failure of a lookup. A registration waits for the next full sync instead.
+    /// Reports that a lookup's server did not answer. A registration waits for the next full sync instead.
     fn fail(&self, node: &mut Node, ctx: &mut Ctx<'_>, call: &Call) {
         if let Request::Lookup(asked) = call.request {
-            self.give_up(node, ctx, asked);
+            self.give_up(node, ctx, asked, call.tried.last().copied());
         }
     }
 
@@ -189,8 +189,8 @@ impl Consul {
             ctx.send(server, message);
             call.tried.push(server);
             node.calls.open.push(Call { sent: ctx.steady, retry_at: None, ..call });
-        } else {
-            self.fail(node, ctx, &call);
+        } else if let Request::Lookup(asked) = call.request {
+            self.give_up(node, ctx, asked, None);
         }
     }
 

@@ -188,6 +188,10 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().services(),)* }
             }
 
+            fn lookup_result_for(&self, node: &Node, reply: &str) -> Option<LookupResult> {
+                match self { $(Self::$name(one) => one.reporter().lookup_result_for(own!(Node::$name, node), reply),)* }
+            }
+
             fn lookup_result(&self, node: &Node) -> Option<LookupResult> {
                 match self { $(Self::$name(one) => one.reporter().lookup_result(own!(Node::$name, node)),)* }
             }

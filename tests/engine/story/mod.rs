@@ -8,6 +8,7 @@ mod cases;
 mod edge_cases;
 #[cfg(feature = "cli")]
 mod failovers;
+mod lookups;
 #[cfg(feature = "cli")]
 mod merges;
 #[cfg(feature = "cli")]

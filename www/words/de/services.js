@@ -31,6 +31,7 @@ export const services = {
     return `auf ${ids.length > MAX_LISTED ? named(ids) : ids.join(', ')}`;
   },
   stale: (reply, down) => `${reply} (${down.length === 1 ? `${down[0]} veraltet` : 'veraltet'})`,
+  silentServer: (/** @type {number} */ server) => `Server ${server} hat nicht geantwortet`,
   noServer: 'kein Server erreichbar',
   catalog: (service) => `Katalog: ${service}`,
   passing: 'passing',
@@ -39,5 +40,6 @@ export const services = {
   lists: (ids) => `Die Antwort nennt ${ids.length === 0 ? 'keinen Knoten' : named(ids)}.`,
   leavesOut: (ids) => `Die Antwort lässt ${named(ids)} weg.`,
   isStale: (ids) => `Die Antwort ist veraltet: Sie nennt noch ${named(ids)}.`,
+  timedOut: (/** @type {number} */ server) => `Server ${server} hat nicht geantwortet.`,
   failed: 'Er erreicht keinen Server, der antworten kann.',
 };

@@ -36,6 +36,7 @@ export const services = {
   },
   /** @type {(reply: string, down: number[]) => string} */
   stale: (reply, down) => `${reply} (${down.length === 1 ? `${down[0]} is stale` : 'stale'})`,
+  silentServer: (/** @type {number} */ server) => `server ${server} did not answer`,
   noServer: 'no server reachable',
   catalog: (/** @type {string} */ service) => `Catalog: ${service}`,
   passing: 'passing',
@@ -45,5 +46,6 @@ export const services = {
   lists: (/** @type {number[]} */ ids) => `The answer lists ${ids.length === 0 ? 'no node' : named(ids)}.`,
   leavesOut: (/** @type {number[]} */ ids) => `The answer leaves out ${named(ids)}.`,
   isStale: (/** @type {number[]} */ ids) => `The answer is stale: it still lists ${named(ids)}.`,
+  timedOut: (/** @type {number} */ server) => `Server ${server} did not answer.`,
   failed: 'It reaches no server that can answer.',
 };

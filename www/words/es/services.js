@@ -32,6 +32,7 @@ export const services = {
     return `en ${ids.length > MAX_LISTED ? named(ids) : ids.join(', ')}`;
   },
   stale: (reply, down) => `${reply} (${down.length === 1 ? `${down[0]} obsoleto` : 'obsoleta'})`,
+  silentServer: (/** @type {number} */ server) => `el servidor ${server} no respondió`,
   noServer: 'sin servidor accesible',
   catalog: (service) => `Catálogo: ${service}`,
   passing: 'passing',
@@ -40,5 +41,6 @@ export const services = {
   lists: (ids) => `La respuesta ${ids.length === 0 ? 'no incluye ningún nodo' : `incluye ${named(ids)}`}.`,
   leavesOut: (ids) => `La respuesta omite ${named(ids)}.`,
   isStale: (ids) => `Respuesta obsoleta: aún incluye ${named(ids)}.`,
+  timedOut: (/** @type {number} */ server) => `El servidor ${server} no respondió.`,
   failed: 'No alcanza ningún servidor que pueda responder.',
 };

@@ -333,8 +333,8 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().services()
     }
 
-    fn lookup_result(&self, node: NodeId) -> Option<LookupResult> {
-        self.protocol().reporter().lookup_result(self.node(node))
+    fn lookup_result(&self, node: NodeId, reply: &str) -> Option<LookupResult> {
+        self.protocol().reporter().lookup_result_for(self.node(node), reply)
     }
 
     fn lookup_replies(&self) -> Vec<LookupResult> {

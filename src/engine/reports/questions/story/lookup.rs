@@ -20,11 +20,9 @@ fn named_service(command: &Own) -> Option<u32> {
 }
 
 /// Returns the result with which `node` has just replied to the command with this index, if that is a lookup.
-pub(super) fn result(world: &dyn World, command: usize, node: NodeId) -> Option<Box<LookupResult>> {
-    let command = lookup_command(world, command)?;
-    let mut result = world.lookup_result(node)?;
-    // A node keeps only its last result, but a closed connection fails all of its lookups at once.
-    result.service = named_service(command).unwrap_or(result.service);
+pub(super) fn result(world: &dyn World, command: usize, node: NodeId, reply: &str) -> Option<Box<LookupResult>> {
+    lookup_command(world, command)?;
+    let result = world.lookup_result(node, reply)?;
     Some(Box::new(with_down_nodes(world, result)))
 }
 

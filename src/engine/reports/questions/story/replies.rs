@@ -165,7 +165,7 @@ impl Replies {
             text: text.to_string(),
             is_refusal: kind == ReplyKind::Refusal,
             is_redirected: awaited.redirect.is_some(),
-            lookup: lookup::result(world, awaited.command, *node),
+            lookup: lookup::result(world, awaited.command, *node, text),
         };
         if let ReplyKind::Redirect(next) = kind {
             awaited.nodes = vec![next];
