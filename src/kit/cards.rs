@@ -32,7 +32,15 @@ pub(crate) fn table<T: Copy, V: Payload>(table: &Table<T, V>, keys: Keys) -> Car
 pub(crate) fn updates<V: Payload>(told: &[Told<V>], keys: Keys) -> Card {
     let row = |told: &Told<V>| {
         let row = Row::update_in(told.update, keys.slot(told.update.version));
-        if told.says.merged().is_some() { Row { section: Section::Details, items: Vec::new(), ..row } } else { row }
+        let items = match told.says.merged() {
+            None => return row,
+            Some(Merged::Counter(counter)) => {
+                let (added, subtracted) = counter.sums(told.update.subject.number());
+                vec![Item::literal(format!("+{added}")), Item::literal(format!("-{subtracted}"))]
+            }
+            Some(_) => Vec::new(),
+        };
+        Row { section: Section::Details, items, ..row }
     };
     let value = content::sum(told.iter().map(|told| &told.says));
     Card::new(value.map(|value| merged(&value, told)).unwrap_or_default()).with(told.iter().map(row))

@@ -26,6 +26,11 @@ impl PnCounter {
         *side += amount.unsigned_abs();
     }
 
+    /// Returns how much `node` has added, and how much it has subtracted.
+    pub(crate) fn sums(&self, node: Node) -> (u32, u32) {
+        self.0.get(&node).map_or((0, 0), |sums| (sums.up, sums.down))
+    }
+
     /// Returns the sum of all increments minus the sum of all decrements.
     pub fn value(&self) -> i64 {
         self.0.values().map(|sums| i64::from(sums.up) - i64::from(sums.down)).sum()

@@ -79,6 +79,11 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
+    /// Returns the time since this node last saw a new heartbeat of `subject`, if its failure detector runs from that.
+    fn heartbeat_age(&self, node: &P::Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
+        None
+    }
+
     /// Returns a running node's pending timeouts, and the replies or votes that it is counting.
     fn progress(&self, node: &P::Node, clocks: Clocks) -> Progress {
         Progress::default()

@@ -5,6 +5,7 @@
 
 mod advise;
 mod aliases;
+mod cards;
 mod central;
 #[cfg(feature = "cli")]
 mod cli;

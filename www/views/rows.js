@@ -1,4 +1,5 @@
 /** One row of a state card: its version, label, chips and vector clock, wrapped to a width. */
+import { durationText } from '../stage/question.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { count, translated, words } from '../words/words.js';
 import { badgeStyle } from './marks.js';
@@ -38,6 +39,9 @@ function versionText({ version, firstVersion }) {
   return firstVersion === undefined ? `v${count(version)}` : `v${count(firstVersion)}–v${count(version)}`;
 }
 
+/** @param {Row & { age?: number }} row `age` is that of a member's latest heartbeat, in microseconds. */
+const ageText = ({ age }) => (age === undefined ? '' : words.views.ago(durationText(age)));
+
 /** @param {{ node: number, counter: number }} entry */
 export const counterText = ({ node, counter }) => `n${node}: ${counter}`;
 
@@ -67,7 +71,7 @@ export function describeRow(row) {
   const content = [rowLabel(row), row.items.map(itemText).join(', ')].filter(Boolean).join(': ');
   const clock = row.clock.length > 0 ? `[${row.clock.map(counterText).join(', ')}]` : '';
   const status = row.status === 'current' || row.status === 'neutral' ? '' : `(${words.views.status[row.status]})`;
-  return [content, versionText(row), clock, status].filter(Boolean).join(' ');
+  return [content, versionText(row), ageText(row), clock, status].filter(Boolean).join(' ');
 }
 
 /**
@@ -172,6 +176,7 @@ function contentTokens(row, width, size, labelWidth) {
     ...row.items.slice(0, MAX_ITEMS).map((item) => itemChip(row, item, size, width)),
     ...textTokens(hidden > 0 ? `+${count(hidden)}` : '', width, muted),
     ...textTokens(versionText(row), width, changed ? { ...muted, ...CHANGED_TEXT } : muted),
+    ...textTokens(ageText(row), width, muted),
   ];
 }
 

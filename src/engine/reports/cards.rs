@@ -30,6 +30,10 @@ pub struct NodeCard {
     pub card: Card,
     /// The node's rows at the query's `since` time.
     pub before: Vec<Row>,
+    /// The listed peers whose heartbeats the node monitors, each with the microseconds since its latest new heartbeat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub heartbeat_ages: Option<Vec<(NodeId, f64)>>,
 }
 
 impl Reports<'_> {
@@ -60,10 +64,24 @@ impl Reports<'_> {
             }
             elsewhere.add_missing(&mut card.rows);
             let before = finish(world, before.unwrap_or_default()).rows;
-            NodeCard { node, truth: world.truth(node), card: finish(world, card), before }
+            let card = finish(world, card);
+            NodeCard {
+                node,
+                truth: world.truth(node),
+                heartbeat_ages: heartbeat_ages(world, node, &card),
+                card,
+                before,
+            }
         };
         Ok(query.nodes().iter().map(card).collect())
     }
+}
+
+fn heartbeat_ages(world: &dyn World, node: NodeId, card: &Card) -> Option<Vec<(NodeId, f64)>> {
+    let peers = card.rows.iter().filter(|row| row.id == "member" && row.node != node);
+    let age = |row: &Row| Some((row.node, world.heartbeat_age(node, row.node)?.micros() as f64));
+    let ages = Vec::from_iter(peers.filter_map(age));
+    (world.is_up(node) && !ages.is_empty()).then_some(ages)
 }
 
 /// Returns a node's state card, plus a row for each member that it knows. Wrong member statuses are marked stale.

@@ -158,6 +158,7 @@ pub(crate) trait World: Cluster {
     fn detection_time(&self) -> Duration;
     /// Returns the state of `observer`'s failure detector for `subject`.
     fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading>;
+    fn heartbeat_age(&self, observer: NodeId, subject: NodeId) -> Option<Duration>;
     /// Returns a node's pending suspicion timeouts.
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
     /// Returns `member`'s incarnation or heartbeat counter, as known to `node`.

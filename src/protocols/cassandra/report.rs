@@ -137,6 +137,11 @@ impl Reporter<Self> for Cassandra {
         Some(peer.rhythm.reading(clocks.steady, Rhythm::exponential))
     }
 
+    fn heartbeat_age(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
+        let peer = node.peers.get(subject.index()).filter(|peer| peer.rhythm.mean().micros() > 0)?;
+        Some(peer.rhythm.silence(clocks.steady))
+    }
+
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         let mut progress = node.storage.progress(node.me, clocks.steady);
         progress.waits.extend(node.live.iter().map(|peer| {

@@ -9,6 +9,7 @@ use crate::report::{
     Card, Clocks, Detector, Direction, Impact, Progress, Reading, Reason, Row, Schedule, TradeOff, Wait, common,
 };
 use crate::settings::Settings;
+use crate::time::Duration;
 use crate::topology::Topology;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -43,6 +44,11 @@ impl Reporter<Self> for Heartbeat {
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         let last = node.heard[node.heard.binary_search_by_key(&subject, |heard| heard.from).ok()?].at;
         Some(Reading::silence(last.micros(), clocks.steady.since(last)))
+    }
+
+    fn heartbeat_age(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
+        let index = node.heard.binary_search_by_key(&subject, |heard| heard.from).ok()?;
+        Some(clocks.steady.since(node.heard[index].at))
     }
 
     /// Returns the progress of the node's timeouts, for display. An expired timeout stays listed for one more interval,

@@ -11,6 +11,7 @@ use crate::report::{
     self, Card, Clocks, Direction, Fact, Impact, Progress, Reading, Row, Schedule, TradeOff, Wait, common,
 };
 use crate::settings::Settings;
+use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_NODES,
@@ -78,6 +79,10 @@ impl Reporter<Self> for Heartbeats {
             Detector::Normal(_) => rhythm.reading(clocks.steady, Rhythm::normal),
             Detector::Exponential(_) => rhythm.reading(clocks.steady, Rhythm::exponential),
         })
+    }
+
+    fn heartbeat_age(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
+        Some(node.members.get(subject.index())?.rhythm.silence(clocks.steady))
     }
 
     /// Returns the progress of the node's timeouts, for display. An expired timeout stays listed for one more interval,

@@ -45,6 +45,12 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().detector(),)* }
             }
 
+            fn heartbeat_age(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
+                match self {
+                    $(Self::$name(one) => one.reporter().heartbeat_age(own!(Node::$name, node), subject, clocks),)*
+                }
+            }
+
             fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
                 match self { $(Self::$name(one) => one.reporter().reading(own!(Node::$name, node), subject, clocks),)* }
             }

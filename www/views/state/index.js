@@ -57,6 +57,12 @@ const unchanged = (row) => ({
   items: row.items.map((item) => (item.status === 'new' ? { ...item, status: 'current' } : item)),
 });
 
+/** @param {NodeCard} card */
+function withHeartbeatAges(card) {
+  const ages = new Map(card.heartbeat_ages);
+  return { ...card, rows: card.rows.map((row) => (row.id === 'member' ? { ...row, age: ages.get(row.node) } : row)) };
+}
+
 /**
  * @param {NodeCard} card
  * @param {string[]} keys
@@ -231,7 +237,7 @@ export const stateView = {
     ]);
     const before = (/** @type {NodeCard} */ card) => filterRows({ ...card, rows: card.before }, spec).rows;
     const prepare = (/** @type {NodeCard} */ card) => ({
-      ...affectedFirst(filterRows(card, spec), keys?.get(card.node) ?? []),
+      ...affectedFirst(filterRows(withHeartbeatAges(card), spec), keys?.get(card.node) ?? []),
       before: before(card),
       behind: !spec.neutral && spec.keys?.includes('value') && card.rows.some(lacksWrite),
       informed: !spec.neutral && shown.updates > 0 && (shown.state[card.node - 1] & NODE.KNOWS) !== 0,

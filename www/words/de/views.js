@@ -29,6 +29,7 @@ export default {
     `Zustand ${total === 1 ? 'von' : 'der'} Knoten ${nodes}`,
   empty: 'keine Daten',
   more: (/** @type {number} */ total) => `+${count(total)} weitere`,
+  ago: (/** @type {string} */ time) => `vor ${time}`,
   counts: 'Stände',
   history: 'Werte im Zeitverlauf',
   clockOf: (/** @type {number} */ node) => `Uhr ${node}`,

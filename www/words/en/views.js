@@ -29,6 +29,7 @@ export default {
     `State of ${total === 1 ? 'node' : 'nodes'} ${nodes}`,
   empty: 'no data',
   more: (/** @type {number} */ total) => `+${count(total)} more`,
+  ago: (/** @type {string} */ time) => `${time} ago`,
   counts: 'Counts',
   history: 'Values over time',
   clockOf: (/** @type {number} */ node) => `clock ${node}`,

@@ -29,6 +29,7 @@ export default {
     `Estado ${total === 1 ? 'del nodo' : 'de los nodos'} ${nodes}`,
   empty: 'sin datos',
   more: (/** @type {number} */ total) => `+${count(total)} más`,
+  ago: (/** @type {string} */ time) => `hace ${time}`,
   counts: 'Cuentas',
   history: 'Valores en el tiempo',
   clockOf: (/** @type {number} */ node) => `reloj ${node}`,

@@ -245,6 +245,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         DetectionTime::of(self.protocol().reporter(), self.settings()).all
     }
 
+    fn heartbeat_age(&self, observer: NodeId, subject: NodeId) -> Option<Duration> {
+        self.protocol().reporter().heartbeat_age(self.node(observer), subject, self.clocks(observer))
+    }
+
     fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading> {
         self.protocol().reporter().reading(self.node(observer), subject, self.clocks(observer))
     }
