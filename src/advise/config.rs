@@ -1,7 +1,7 @@
 //! Reads configuration files in three stages (parse, unwrap, schema), and returns a [`Config`] or a [`Refusal`].
 
 use super::messages::{self, fill, list};
-use super::parse::Format;
+use super::parse::{Fault, Format};
 use super::schema::{
     self, Candidate, Dependency, Identification, Matcher, Reading, Ring, SCHEMAS, Schema, Signature, Source,
 };
@@ -210,7 +210,9 @@ fn sole_product(found: &Identification, input: &Input) -> Result<&'static str, R
             Err(Refusal { is_unsupported: true, ..Refusal::new(message, names) })
         }
         [] => {
-            let message = input.faults.first().map_or(messages::UNRECOGNIZED.into(), |(_, fault)| describe(*fault));
+            // Any file of `key = value` lines is read as HCL, and a syntax error hides only its own line.
+            let fault = input.faults.iter().find(|(_, fault)| !matches!(fault, Fault::Syntax(_, "HCL")));
+            let message = fault.map_or(messages::UNRECOGNIZED.into(), |(_, fault)| describe(*fault));
             Err(Refusal::new(message, SCHEMAS.iter().map(|schema| schema.product.name).collect()))
         }
         _ => Err(Refusal::new(fill(messages::AMBIGUOUS, &[&labels(&supported)]), names)),

@@ -80,6 +80,8 @@ pub const BY_NAME: &str = "# under the name #";
 pub const SCYLLA: &str = "ScyllaDB is not supported. Unlike Cassandra, it does not use phi: it marks a node down \
     after about 2 s plus failure_detector_timeout_in_ms.";
 pub const NO_GOSSIP: &str = "# is not supported: it does not detect failures by cluster gossip.";
+pub(crate) const ONLY_SIMULATED: &str =
+    "# is not supported: it can be simulated, but its configuration cannot be read.";
 pub const UNSUPPORTED: &str = "# is not supported: its gossip settings and defaults are not modeled.";
 
 // Gossip that is turned off.

@@ -1,7 +1,8 @@
 //! Programs whose configuration resembles a supported product's. They are recognized so as not to be mistaken for it.
 
 use super::identify::Signature;
-use crate::advise::messages::{NO_GOSSIP, SCYLLA, UNSUPPORTED};
+use crate::advise::messages::{NO_GOSSIP, ONLY_SIMULATED, SCYLLA, UNSUPPORTED};
+use crate::advise::parse::Format;
 use crate::advise::unwrap::Program;
 
 pub const SIGNATURES: &[Signature] = &[
@@ -86,6 +87,15 @@ pub const SIGNATURES: &[Signature] = &[
         label: "Grafana Alloy",
         marks: &["--cluster.join-addresses"],
         unsupported: Some(UNSUPPORTED),
+        ..Signature::BLANK
+    },
+    Signature {
+        program: Program { name: "riak-kv", images: &[], commands: &[] },
+        label: "Riak",
+        // The `key = value` lines of riak.conf are read as one of these, depending on their spaces.
+        formats: &[Format::Hcl, Format::Lines],
+        file_marks: "nodename=riak ring_size riak_control listener.protobuf anti_entropy storage_backend=bitcask",
+        unsupported: Some(ONLY_SIMULATED),
         ..Signature::BLANK
     },
 ];

@@ -38,6 +38,8 @@ export default {
     'ScyllaDB wird nicht unterstützt. Anders als Cassandra nutzt es kein Phi: Ein Knoten gilt nach etwa 2 s plus failure_detector_timeout_in_ms als ausgefallen.',
   '# is not supported: it does not detect failures by cluster gossip.':
     '# wird nicht unterstützt: Es erkennt Ausfälle nicht durch Cluster-Gossip.',
+  '# is not supported: it can be simulated, but its configuration cannot be read.':
+    '# wird nicht unterstützt: Es lässt sich simulieren, aber seine Konfiguration wird nicht gelesen.',
   '# is not supported: its gossip settings and defaults are not modeled.':
     '# wird nicht unterstützt: Seine Gossip-Einstellungen und Standardwerte sind nicht modelliert.',
   '# The figures below do not describe this configuration: they show what would happen in a cluster that relies on gossip.':

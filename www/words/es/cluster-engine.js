@@ -35,6 +35,8 @@ export default {
     'ScyllaDB no se admite. A diferencia de Cassandra, no usa phi: marca un nodo como caído tras unos 2 s más failure_detector_timeout_in_ms.',
   '# is not supported: it does not detect failures by cluster gossip.':
     '# no se admite: no detecta fallos mediante gossip de clúster.',
+  '# is not supported: it can be simulated, but its configuration cannot be read.':
+    '# no es compatible: se puede simular, pero no se puede leer su configuración.',
   '# is not supported: its gossip settings and defaults are not modeled.':
     '# no se admite: sus ajustes de gossip y valores predeterminados no están modelados.',
   '# The figures below do not describe this configuration: they show what would happen in a cluster that relies on gossip.':
