@@ -21,7 +21,7 @@ const DETECTED_AND_INFORMED: &str = "every live node had declared every crashed 
 /// The metrics that go on counting while a run waits for its time limit.
 const RUNNING_TOTALS: [&str; 9] =
     ["traffic", "times_heard", "redundant", "messages", "bytes", "lost", "undeliverable", "events", "seconds"];
-pub const CAP_FOOTNOTE: &str = "* Counted until the time limit, so this measures the limit, not the protocol.\n";
+pub const CAP_FOOTNOTE: &str = "* Counted until the time limit.\n";
 
 /// Returns a metric's name, marked with an asterisk for [`CAP_FOOTNOTE`] if the run cannot finish and the metric keeps
 /// growing until the time limit.

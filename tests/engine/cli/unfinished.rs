@@ -119,3 +119,14 @@ fn a_memberlist_node_without_a_running_contact_needs_a_join_in_swim_and_consul_t
         assert!(text.contains("stuck, needs a new join"), "{scenario}");
     }
 }
+
+#[test]
+fn the_note_on_starred_totals_does_not_say_that_they_would_grow() {
+    let lab = Lab::new("final-totals");
+    lab.write(
+        "quiet.py",
+        "known = {}\ndef on_write(key, value): known[key] = value\ndef on_message(sender, message): pass\n",
+    );
+    let text = lab.text("run quiet.py -n 4 --cap 10s");
+    assert!(text.contains("messages *") && text.contains("* Counted until the time limit.\n"), "{text}");
+}
