@@ -266,3 +266,14 @@ fn a_join_is_announced_once_every_peer_has_heard_of_it() {
     let joined = story(&*run).lines.into_iter().find(|line| matches!(line.event, StoryEvent::Joined { .. }));
     assert_eq!([Some(joined.unwrap().at), question.newcomer.unwrap().joined_at], [question.end; 2]);
 }
+
+#[test]
+fn a_corrupt_version_of_an_earlier_write_does_not_count_as_the_latest() {
+    let cluster = "protocol rumor; nodes 3; set mode push-pull; set stop never; set checksum off";
+    let script = "at 0s inject 1 pizza; at 8s corrupt 1; at 9s inject 1 sushi";
+    let lines = replay_until("40s", &format!("{cluster}; {script}"));
+    assert!(lines[2].starts_with("Wrote “sushi” at node 1: 0 of 3 nodes had “sushi”; stuck"), "{lines:?}");
+    // A corrupt copy of the write itself still has its value.
+    let lines = replay_until("40s", &format!("{cluster}; at 0s corrupt 1; at 0s inject 1 pizza"));
+    assert!(lines[1].ends_with("3 of 3 nodes had “pizza” after #"), "{lines:?}");
+}

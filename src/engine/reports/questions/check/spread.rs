@@ -11,6 +11,7 @@ use crate::engine::reports::{Estimates, Truth};
 use crate::lab::facts::{is_incomplete, recipients, why_spread_ended};
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{Estimate, Reason};
+use crate::sim::command::Command;
 
 /// Judging an update checks every node, so of more updates than this, only the latest are judged.
 const MAX_JUDGED_UPDATES: usize = 32;
@@ -19,7 +20,8 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> P
     let Some(&last) = updates.last() else {
         return Poll::new(world, sides, &mut |_| NodeAnswer::Unasked).pending(Outlook::Never(Reason::NoUpdate));
     };
-    let may_be_missing = |update: &Update| is_incomplete(world, *update) || is_purged(world, *update);
+    let checks_all = may_be_corrupt(world);
+    let may_be_missing = |update: &Update| checks_all || is_incomplete(world, *update) || is_purged(world, *update);
     let incomplete: Vec<_> = updates.iter().copied().filter(may_be_missing).collect();
     let audience: Option<Vec<Vec<NodeId>>> = updates.iter().map(|update| recipients(world, *update)).collect();
     let mut poll = Poll::new(world, sides, &mut |node| {
@@ -48,7 +50,19 @@ pub(crate) fn has_updates(world: &dyn World, node: NodeId, updates: &[Update]) -
         let mut all = world.tally().updates().iter().map(|entry| entry.update);
         is_purged(world, tombstone) && !all.any(|older| tombstone.covers(older) && world.knows(node, older))
     };
-    updates.iter().all(|update| world.knows(node, *update) || !is_meant(*update) || is_applied(*update))
+    let has = |update| world.knows(node, update) && !is_outranked(world, node, update);
+    updates.iter().all(|update| has(*update) || !is_meant(*update) || is_applied(*update))
+}
+
+fn may_be_corrupt(world: &dyn World) -> bool {
+    world.commands()[..world.acted()].iter().any(|timed| matches!(timed.command, Command::Corrupt(_)))
+}
+
+/// Returns whether a node has a corrupt copy of an earlier write, whose high version keeps `update` out for good.
+fn is_outranked(world: &dyn World, node: NodeId, update: Update) -> bool {
+    world.knows(node, Update { version: Update::POISON, ..update })
+        && !world.knows(node, update.poisoned())
+        && may_be_corrupt(world)
 }
 
 /// Returns the name of the value that a removal deletes. Only a tombstone deletes one particular value: its writer's.
@@ -74,6 +88,10 @@ pub(crate) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update]
     }
     if incomplete.is_none() && poll.yes < poll.total && count_purged(world, updates) > 0 {
         return poll.pending(Outlook::Never(Reason::TombstonesExpired));
+    }
+    let is_blocked = |node| updates.iter().any(|update| is_outranked(world, node, *update));
+    if incomplete.is_none() && poll.dissenters().any(is_blocked) {
+        return poll.pending(Outlook::Never(Reason::Overwritten));
     }
     let Some(update) = incomplete else { return poll.unanimous(world) };
     let outlook = match updates {
