@@ -164,7 +164,7 @@ fn claim(question: &ActionQuestion) -> String {
         QuestionKind::Update => format!("have {}", value.as_deref().unwrap_or("what was written")),
         QuestionKind::Average => format!("are within 1% of the average, {:.2}", question.average.unwrap_or_default()),
         QuestionKind::Dead | QuestionKind::Left if question.informed < question.yes || question.outcome.is_some() => {
-            format!("do not take {subjects} for alive")
+            format!("do not consider {subjects} alive")
         }
         QuestionKind::Dead
             if counted.len() > 1
@@ -177,9 +177,9 @@ fn claim(question: &ActionQuestion) -> String {
         QuestionKind::Dead => format!("know that {subjects} {is} dead"),
         QuestionKind::Left => format!("know that {subjects} {has} left"),
         QuestionKind::Back if question.outcome == Some(QuestionOutcome::Unnoticed) => {
-            format!("still take {subjects} for alive")
+            format!("still consider {subjects} alive")
         }
-        QuestionKind::Back if question.informed < question.yes => format!("take {subjects} for alive"),
+        QuestionKind::Back if question.informed < question.yes => format!("consider {subjects} alive"),
         QuestionKind::Back => format!("know that {subjects} {is} alive"),
         QuestionKind::Split if question.doubt > 0 => {
             format!("have given up on every live node across the partition, and {} have begun to", question.doubt)

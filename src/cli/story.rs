@@ -290,6 +290,7 @@ fn tally(count: &StoryCount) -> String {
         Kind::Dead => format!("considered {subjects} dead"),
         Kind::Left if count.has_left => format!("knew of the leave of {subjects}"),
         Kind::Left => format!("considered {subjects} gone"),
+        Kind::Back if count.counts_rings => format!("had a ring with {subjects}"),
         Kind::Back => format!("considered {subjects} alive"),
         Kind::Split => "considered the nodes across the partition dead".into(),
         Kind::Members => "saw every running node".into(),

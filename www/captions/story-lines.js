@@ -34,6 +34,7 @@ import { count, list, translated, words } from '../words/words.js';
  * @property {StoryCount['merge']} merge
  * @property {boolean} hasSeveralKeys Whether each replica needs only some of the writes.
  * @property {boolean} isRemoval
+ * @property {boolean} [countsRings] Whether a node is counted once it has the ring with a new node.
  * @property {boolean} hasLeft Whether the subjects were gone because they had left, and not because they were killed.
  * @property {Nodes} subjects
  * @property {boolean} namesSubjects Whether they differ from the nodes that the action names.
@@ -84,6 +85,7 @@ function factsOf(tally, named) {
     merge: tally.merge,
     hasSeveralKeys: writes.some(({ key }) => key !== writes[0].key),
     isRemoval: tally.is_removal,
+    countsRings: tally.counts_rings,
     hasLeft: tally.has_left,
     subjects: asList(subjects),
     namesSubjects: JSON.stringify(subjects) !== JSON.stringify(named),

@@ -142,7 +142,12 @@ export type ActionQuestion = {
   writes: Array<StoreWrite>,
   /** Under a merge rule, the writes that the question tracks. `None` for a deletion. */
   merge: MergedWrites | null,
-  /** If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. */
+  /** Once a rolling restart is over, the total length of its outages, if a leader or master was lost. */
+  downtime?: number,
+  /**
+   * If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. A partition
+   * stops being the cause at a heal, another partition, or the loss of a master or leader on the majority side.
+   */
   outage_cause: OutageCause | null,
   /** Whether a node was told to write the update while it was paused, and has not done so. */
   is_unwritten: boolean,
@@ -590,6 +595,9 @@ export type Cuts = {
   /** One-way cuts. Each blocks traffic from any node in its first list to any in its second. Both lists are sorted. */
   one_way: Array<[Array<NodeId>, Array<NodeId>]>, };
 
+/** A rule of the protocol that holds under the run's settings, and explains what the cluster is doing now. */
+export type DecidingRule = { "id": "pull", fanout: number, spreaders: number, value: string, } | { "id": "push-pull", fanout: number, } | { "id": "last-writer" } | { "id": "confirmations", limit: number, } | { "id": "skip-dead" } | { "id": "refutation" } | { "id": "relearning", limit: number, } | { "id": "late-acks" } | { "id": "ring-agreement", claimant: NodeId, node: NodeId, required: number, confirmed: number, } | { "id": "uncovered" } | { "id": "minority" } | { "id": "uncovered-or-minority" };
+
 /** The declaration of a protocol-specific command, such as `leave`. Users write it as `NAME NODES [ARGUMENTS]`. */
 export type Deed = {
   /** The command's first word. */
@@ -708,6 +716,8 @@ export type ExchangeMessage = {
   content: ExchangeContent,
   /** The name of the latest update whose value the message carries. */
   update: string | null,
+  /** Whether that update deletes something. */
+  is_removal: boolean,
   /** What the receiver found, if it compared the message with its own state. */
   comparison: StateComparison | null,
   /** Whether the message brought the receiver a newer entry. */
@@ -1021,6 +1031,15 @@ export type Gauge = {
   /** Status changes and other events to mark on the chart. */
   marks: Array<Mark>, };
 
+/** A gossip packet in flight, and the membership updates in it. */
+export type GossipPacket = { from: NodeId, to: NodeId, kind: number, sent: number, arrives: number,
+  /** The most common status among the updates. */
+  claim: Belief,
+  /** The first member that has this status. */
+  subject: NodeId,
+  /** The number of other updates, of any status. */
+  more: number, };
+
 /** A graph to draw, with layout hints and annotations. */
 export type Graph = {
   /** The graph's name in the catalog. */
@@ -1076,6 +1095,11 @@ export type Item = {
   literal: boolean,
   /** Whether the item is current, new, stale, missing or a hint. */
   status: RowStatus, };
+
+/** The claimant's reply to a successful commit. Times are in microseconds. */
+export type JoinCommit = { claimant: NodeId, kind: number, sent: number, arrives: number,
+  /** The fraction of the ring that the claimant has assigned to the new node. */
+  share: number, };
 
 /** The description of a setting. */
 export type KnobEntry = {
@@ -1190,7 +1214,9 @@ export type LinkQueues = {
   /** The longest wait at any node. */
   longest: number,
   /** How long a healthy node waits for the ack of a probe, if nodes probe. */
-  probe_deadline: number | null, };
+  probe_deadline: number | null,
+  /** A large gossip packet that takes longer than that deadline. `None` above 120 nodes. */
+  sample: GossipPacket | null, };
 
 /** A pseudocode listing under the current settings, and one node's position in it. */
 export type ListingView = {
@@ -1271,8 +1297,10 @@ export type LookupResult = {
   asker: NodeId,
   /** The number of the service. */
   service: number,
-  /** The server that answered, or 0 if none was reachable. */
+  /** The server that answered, or 0 if none did. */
   server: NodeId,
+  /** The server at which the lookup timed out. */
+  silent_server?: NodeId,
   /** The nodes that the reply lists. */
   passing: Array<NodeId>,
   /** The nodes that the reply leaves out, because their health check has failed. */
@@ -1481,7 +1509,9 @@ export type NamedUpdate = {
   /** The update's version. */
   version: number,
   /** The update's injected text, or else A, B, C … in the order of writing. */
-  name: string, };
+  name: string,
+  /** Whether the update deletes something. */
+  is_removal: boolean, };
 
 /**
  * A step-by-step explanation of how the cluster reacted to an action.
@@ -1517,7 +1547,9 @@ export type Narrative = {
   /** The last uninformed node, if the wait for all nodes ended because that node crashed or left. */
   dropout: NodeId | null,
   /** When a majority of the voting servers had the update, or the time of the action if that is later. */
-  majority_at: number | null, };
+  majority_at: number | null,
+  /** The nodes that serve a client's request in place of a replica, and since when. Empty above 24 nodes. */
+  stand_ins: Array<[NodeId, number]>, };
 
 /** A message that a [`Narrative`] draws as an arrow. */
 export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: number,
@@ -1531,7 +1563,10 @@ export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: num
   subject: NodeId | null,
   /** What the receiver then believes about `subject`. */
   belief: Belief | null,
-  /** The status that the message itself gives for `subject`. Known only if `belief` is suspect or dead. */
+  /**
+   * The status that the message itself gives for `subject`. Known only if `belief` is suspect or dead, or
+   * if the receiver refutes it.
+   */
   claim: Belief | null,
   /** The nodes whose confirmations of a suspicion the message carries. */
   accusers: Array<NodeId>,
@@ -1574,7 +1609,7 @@ export type NarrativeStep = { id: NarrativeStepId,
   timer: string | null,
   /** The length of the timeout that the step is about. */
   timeout: number | null,
-  /** If `node` pulled an update from `from`, the kind of its request. Unset above 24 nodes. */
+  /** If `node` pulled an update from `from`, the kind of its request. Unset in a cluster too large to trace. */
   request: number | null, };
 
 /** What happens in a [`NarrativeStep`]. */
@@ -1616,7 +1651,11 @@ export type Newcomer = {
    */
   joined_at: number | null,
   /** A member that must agree to the new ring, but is down, paused or cut off. */
-  blocker: NodeId | null, };
+  blocker: NodeId | null,
+  /** Whether `contact` is none of the cluster's seed nodes, but serves as the new node's own. */
+  has_own_seed: boolean,
+  /** The reply with which the claimant assigned the new node a share. `None` if earlier transfers delayed that. */
+  commit: JoinCommit | null, };
 
 /** A table of one node's state. */
 export type NodeCard = {
@@ -1626,6 +1665,8 @@ export type NodeCard = {
   truth: Truth,
   /** The node's rows at the query's `since` time. */
   before: Array<Row>,
+  /** The listed peers whose heartbeats the node monitors, each with the microseconds since its latest new heartbeat. */
+  heartbeat_ages?: Array<[NodeId, number]>,
   /** A one-line summary; may be empty. */
   title: string,
   /** The rows of labeled values. */
@@ -1936,7 +1977,11 @@ export type Questions = {
   /** The latest command's progress, if it is a service lookup at one node. */
   lookup: Lookup | null,
   /** The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause. */
-  rolling: RollingProgress | null, };
+  rolling: RollingProgress | null,
+  /** The rule that explains the reaction to the latest action, or why nodes refuse clients. */
+  rule: DecidingRule | null,
+  /** Whether any action can set `rule` under the current settings. */
+  has_rules: boolean, };
 
 /**
  * Why a measure has no value, is zero, or does not depend on a setting.
@@ -2249,8 +2294,14 @@ export type StateComparison = {
   more: number,
   /** For a counter, each writer with its count at the sender and at the receiver. */
   counts: Array<[NodeId, [number, number]]>,
-  /** If `sender` and `receiver` are the value that all nodes share, their versions. A node without it has 0. */
-  versions: [number, number] | null, };
+  /** The two versions, if the nodes compared the one value that all nodes share. A node without it has 0. */
+  versions: [number, number] | null,
+  /** If the last writer wins, the write that the sender holds, and the one that the receiver holds. */
+  stamps: [WriteStamp | null, WriteStamp | null],
+  /** The index in `stamps` of the write that wins. `None` if they are equal. */
+  winner: number | null,
+  /** Whether each node has a sibling that the other has not seen, so that the merge keeps both. */
+  is_conflict: boolean, };
 
 /** The counters of a run. */
 export type Status = {
@@ -2507,12 +2558,16 @@ export type StoryCount = {
    * `kind` is `left`.
    */
   has_left: boolean,
+  /** Whether the count is of the nodes whose ring includes a joining node, which they may not have marked alive yet. */
+  counts_rings?: boolean,
   /** The outcome of an action that has no duration to measure, such as a refused write. */
   outcome: QuestionOutcome | null,
   /** Whether a majority of the servers that elect a leader have the update. */
   is_majority: boolean,
   /** The takeovers from nodes that the action stopped or cut off, or that followed when it unblocked a stuck outage. */
-  takeovers: Array<Takeover>, };
+  takeovers: Array<Takeover>,
+  /** Once a rolling restart is over, the total length of its outages, if a leader or master was lost. */
+  downtime?: number, };
 
 /** How the tracking of an action's effect ended. */
 export type StoryEnding = "answered" | "stuck" | "interrupted";
@@ -2526,7 +2581,10 @@ export type StoryLine = {
   at: number,
   /** What happened. */
   event: StoryEvent,
-  /** The result of an action. Many actions have none. */
+  /**
+   * The result of an action, unless its answer already held or can never come. If a later action raises the same
+   * question again, counting continues on that line.
+   */
   result: StoryResult | null,
   /** Whether a result is on its way. */
   is_open: boolean,
@@ -2780,6 +2838,15 @@ export type WaitingMessages = {
   carries: boolean,
   /** The newest update that the message carries. */
   update: NamedUpdate | null, };
+
+/** What orders the writes to a last-writer-wins register, from the first criterion to the last. */
+export type WriteStamp = {
+  /** The time on the writer's clock, in microseconds. */
+  at: number,
+  /** The writer. */
+  node: NodeId,
+  /** The number of the write among the writer's own. */
+  version: number, };
 
 export type SeriesColumn =
   | "at"

@@ -56,7 +56,7 @@ export interface CardQuery {
   since?: number;
 }
 
-export interface NodeCard extends Card, Pick<Rust.NodeCard, 'node' | 'truth'> {
+export interface NodeCard extends Card, Pick<Rust.NodeCard, 'node' | 'truth' | 'heartbeat_ages'> {
   /** The rows just before `since`; empty without it. */
   before: Row[];
   /** Whether it has the latest update. The view adds this. */

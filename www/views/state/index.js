@@ -60,7 +60,8 @@ const unchanged = (row) => ({
 /** @param {NodeCard} card */
 function withHeartbeatAges(card) {
   const ages = new Map(card.heartbeat_ages);
-  return { ...card, rows: card.rows.map((row) => (row.id === 'member' ? { ...row, age: ages.get(row.node) } : row)) };
+  const rows = card.rows.map((row) => (row.id === 'member' ? { ...row, age: ages.get(row.node ?? 0) } : row));
+  return { ...card, rows };
 }
 
 /**

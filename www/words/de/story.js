@@ -147,7 +147,7 @@ export const storyLines = {
     average: (c) => `${who(c)} ${were(c)}auf 1 % genau`,
     dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('tot')(c)),
     left: (c) => (c.hasLeft ? `${who(c)} ${have(c)} vom Austritt erfahren` : marked('ausgeschieden')(c)),
-    back: marked('lebendig'),
+    back: (c) => (c.countsRings ? `${who(c)} ${have(c)} den neuen Ring` : marked('lebendig')(c)),
     split: (c) => `${who(c)} ${consider(c)} die andere Seite für tot`,
     members: (c) =>
       `${who(c)} ${c.isPast ? by(c.yes, 'sah', 'sahen') : by(c.yes, 'sieht', 'sehen')} alle laufenden Knoten`,

@@ -167,7 +167,7 @@ export const storyLines = {
     average: (c) => `${who(c)} ${c.isPast ? `${by(c.yes, 'was', 'were')} ` : ''}within 1%`,
     dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('dead')(c)),
     left: (c) => (c.hasLeft ? `${who(c)} ${had(c)}learned of the leave` : marked('gone')(c)),
-    back: marked('alive'),
+    back: (c) => (c.countsRings ? `${who(c)} ${have(c)} the new ring` : marked('alive')(c)),
     split: (c) => `${who(c)} ${had(c)}marked the other side dead`,
     members: (c) => `${who(c)} ${c.isPast ? 'saw' : by(c.yes, 'sees', 'see')} every running node`,
     service: (c) => `${who(c)} ${c.isPast ? `${by(c.yes, 'was', 'were')} ` : ''}served`,

@@ -162,7 +162,7 @@ export const storyLines = {
     average: (c) => `${who(c)} ${are(c)} a menos del 1 %`,
     dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('muerto')(c)),
     left: (c) => (c.hasLeft ? `${who(c)} ${verb('sabe', 'sabía')(c)} de la salida` : marked('retirado')(c)),
-    back: marked('vivo'),
+    back: (c) => (c.countsRings ? `${who(c)} ${verb('tiene', 'tenía')(c)} el nuevo anillo` : marked('vivo')(c)),
     split: (c) => `${who(c)} ${consider(c)} por muerto al otro lado`,
     members: (c) => `${who(c)} ${verb('ve', 'veía')(c)} todos los nodos en marcha`,
     service: (c) => `${who(c)} ${are(c)} en servicio`,

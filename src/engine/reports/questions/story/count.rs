@@ -81,6 +81,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         down,
         repaired,
         has_left,
+        counts_rings: question.counts_rings(),
         takeovers: Vec::new(),
         downtime: question.downtime(world),
     }

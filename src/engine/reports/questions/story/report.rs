@@ -237,6 +237,10 @@ pub struct StoryCount {
     /// Whether the other nodes learned that a killed or paused node had left, and none detected a failure. Only set if
     /// `kind` is `left`.
     pub has_left: bool,
+    /// Whether the count is of the nodes whose ring includes a joining node, which they may not have marked alive yet.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub counts_rings: bool,
     /// The outcome of an action that has no duration to measure, such as a refused write.
     pub outcome: Option<QuestionOutcome>,
     /// Whether a majority of the servers that elect a leader have the update.

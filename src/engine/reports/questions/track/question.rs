@@ -157,6 +157,10 @@ impl Question {
         self.tracker.needs_handlers_of(node) || self.is_following_start()
     }
 
+    pub fn counts_rings(&self) -> bool {
+        matches!(&self.tracker, Tracker::Beliefs(survey) if survey.counts_rings)
+    }
+
     fn is_following_start(&self) -> bool {
         self.introductions.is_waiting() || self.raised.newcomer.is_some_and(|one| one.awaits_ring || one.awaits_peers)
     }
