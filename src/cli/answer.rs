@@ -304,7 +304,7 @@ fn side(side: &QuestionSide) -> String {
 fn takeover(question: &ActionQuestion) -> Option<String> {
     let step = question.steps.iter().find(|step| step.id == StepId::TookOver && !question.sides.is_empty())?;
     let (node, seconds) = (step.node, (step.at - question.start) / 1e6);
-    question.end.filter(|end| *end > step.at)?;
+    question.end.filter(|end| *end > step.at && question.outcome.is_none())?;
     Some(format!("Node {node} took over after {seconds:.3} s; the time runs until only one side serves."))
 }
 

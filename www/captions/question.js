@@ -345,6 +345,7 @@ function answerCaption(app, question) {
   const stopRule = stopRuleText(app, question);
   const remarks = [
     stopRule,
+    question.downtime ? say.downtime(durationText(question.downtime)) : '',
     ringText(question, app.protocol),
     relapseText(question),
     verdictText(question),

@@ -210,7 +210,9 @@ function countResult(tally, action) {
   }
   if (outcome) {
     const isFailure = outcome === 'refused' || outcome === 'timed-out';
-    return { result: say.outcomes[outcome], tone: isFailure ? 'worrying' : 'plain' };
+    // Of several replicas that were told to fail over, some may have succeeded.
+    const result = [...takeovers.map(say.takeover), say.outcomes[outcome]].join(', ');
+    return { result, tone: isFailure ? 'worrying' : 'plain' };
   }
   const facts = factsOf(tally, action.nodes);
   const state = say.states[kind](facts);

@@ -31,6 +31,7 @@ pub struct NodeCard {
     /// The node's rows at the query's `since` time.
     pub before: Vec<Row>,
     /// The listed peers whose heartbeats the node monitors, each with the microseconds since its latest new heartbeat.
+    /// Until the first one arrives, they count from the start of the timeout.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub heartbeat_ages: Option<Vec<(NodeId, f64)>>,

@@ -39,7 +39,7 @@ fn stalled_riak_transfers_are_reported_with_their_remedy() {
     let run = "run riak -n 6 --set absent=5 --at '1s join 2-4 via 1' --at '10s commit 1' --at '12s join 5-6 via 1'";
     let text = lab.text(run);
     assert!(text.contains("The ring cannot change until the next “commit”."), "{text}");
-    assert!(text.contains("nodes 5 and 6 alive; stuck, needs a commit"), "{text}");
+    assert!(text.contains("a ring with nodes 5 and 6; stuck, needs a commit"), "{text}");
     assert_eq!(lab.json(run)["question"]["waiting"], "commit");
 }
 

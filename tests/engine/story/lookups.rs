@@ -27,6 +27,7 @@ fn a_lookup_that_times_out_names_the_silent_server() {
 #[test]
 fn lookups_that_fail_together_keep_their_own_results() {
     let replies = replies("at 1s freeze 1-3; at 2s ask 5; at 2s ask 5 3; at 2s ask 5 2");
+    assert_eq!(replies.len(), 3);
     for (reply, service) in replies.iter().zip([1, 3, 2]) {
         assert_eq!(reply["lookup"]["service"], service);
         let server = &reply["lookup"]["silent_server"];

@@ -33,3 +33,13 @@ test('State gives the age of each peer’s heartbeat', async () => {
   const { texts } = await view(source, { kind: 'state', nodes: [1] });
   assert.equal(texts.filter((text) => /^[\d.]+\ss ago$/.test(text)).length, 3);
 });
+
+test('a rolling restart’s caption gives its downtime, but not that of a later action', async () => {
+  assert.match((await at(160, 'redis; nodes 6; at 1s rolling 1,5 1 120s 30s')).page.caption, /Downtime: 19\.7\ss\.$/);
+  const { lines } = await at(90, 'redis; nodes 6; at 1s rolling 4,5 1 60s 1s; at 5s set loss 100%; at 35s set loss 0%');
+  assert.doesNotMatch(lines.join('\n'), /downtime/);
+});
+
+test('a failover that times out at one replica keeps the other’s success', async () => {
+  assert.match((await at(30, `${PAUSED_MASTER} failover 4,5`)).lines.join('\n'), /fail over: .*5.*, timed out$/m);
+});

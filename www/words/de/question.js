@@ -476,6 +476,7 @@ export const question = {
   sideNames: (ranges) => [sideName(ranges), spans(ranges), `${count(sizeOf(ranges))} Knoten`],
   subjects: { restart: 'ist zurück', resume: 'ist zurück', join: 'tritt bei', leave: 'geht' },
   joined: 'ist dabei',
+  downtime: (time) => `Ausfallzeit: ${time}.`,
   refusesClients: ['weist', 'Clients ab'],
   leads: 'führt',
   follows: (leader) => `folgt ${leader}`,

@@ -506,6 +506,7 @@ export const question = {
     leave: 'leaves',
   }),
   joined: 'joined',
+  downtime: (/** @type {string} */ time) => `Downtime: ${time}.`,
   refusesClients: ['refuses', 'clients'],
   leads: 'leads',
   follows: (/** @type {number} */ leader) => `follows ${leader}`,

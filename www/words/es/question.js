@@ -487,6 +487,7 @@ export const question = {
   },
   subjects: { restart: 'ha vuelto', resume: 'ha vuelto', join: 'entra', leave: 'sale' },
   joined: 'ha entrado',
+  downtime: (time) => `Sin servicio: ${time}.`,
   refusesClients: ['rechaza', 'clientes'],
   leads: 'lidera',
   follows: (leader) => `sigue a ${leader}`,

@@ -25,6 +25,14 @@ impl Incumbents {
         Some(Self { nodes: serving(world, poll), outage_start: None, downtime: None })
     }
 
+    /// Returns whether a later command may have caused a new outage, because none of the lost nodes is restarting.
+    pub fn has_other_cause(&self, raised: &Raised, world: &dyn World, poll: &Poll) -> bool {
+        let lost = Vec::from_iter(self.nodes.iter().filter(|node| !is_serving(world, poll, **node)));
+        let is_new = self.outage_start.is_none() && !lost.is_empty();
+        let is_restarting = |node: &NodeId| raised.subjects.contains(node) && !world.is_up(*node);
+        is_new && world.acted() > raised.acted && !lost.into_iter().any(is_restarting)
+    }
+
     pub fn observe(&mut self, world: &dyn World, poll: &Poll) {
         if !self.nodes.iter().all(|node| is_serving(world, poll, *node)) {
             self.outage_start.get_or_insert(world.now());

@@ -276,10 +276,11 @@ impl Question {
         }
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
         // An outage after the answer belongs to a later action.
-        if let Some(incumbents) = &mut self.incumbents
-            && self.stopwatch.end().is_none_or(|end| end == world.now())
-        {
-            incumbents.observe(world, &self.poll);
+        if self.stopwatch.end().is_none_or(|end| end == world.now()) {
+            self.incumbents.take_if(|incumbents| incumbents.has_other_cause(&self.raised, world, &self.poll));
+            if let Some(incumbents) = &mut self.incumbents {
+                incumbents.observe(world, &self.poll);
+            }
         }
         if self.stopwatch.end() == Some(world.now()) && self.final_count().is_none() {
             let awareness = self.awareness(world, sides, &self.poll.answers);
