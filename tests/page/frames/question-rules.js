@@ -63,6 +63,8 @@ function faultOfChange(scene, { node, at, trigger: cause, answer }) {
   const isReplacement = ({ to, from, role, arrives }) =>
     to === node && role !== 'lead-up' && at < arrives && arrives <= clock && (causes.length > 0 || isCutOff(from));
   if (arrowsAt(narrative, clock).some(isReplacement)) return '';
+  // The claimant's decision replaces the gossip that led to it.
+  if (arrowsAt(narrative, clock).some(({ step }) => step === 'committed')) return '';
   // The reply to a check only confirms what gossip has told.
   const told = narrative.introductions.findLast(({ to, arrives }) => to === node && arrives <= at);
   const trigger = told && cause.type === 'message' ? { ...cause, from: told.from, kind: told.kind } : cause;

@@ -47,12 +47,12 @@ test('Riak’s ring reaches each node once, along a tree, and ends its “unawar
     const scenario = `riak; nodes 8; seed ${seed}; at 1s add-node`;
     const { narrative, page } = await at(3, scenario);
     const informed = [9];
-    for (const { from, to, kind, arrives } of narrative.arrows.filter(({ role }) => role === 'cause')) {
+    for (const { from, to, kind, arrives } of narrative.arrows.filter(({ step }) => step === 'introduced')) {
       assert.equal(page.protocol.messages[kind].name, 'ring');
       assert.ok(informed.includes(from) && !informed.includes(to));
       informed.push(to);
       const faces = [-1e3, 1].map((us) => facesOf(stageAt(scenario, (arrives + us) / 1e6).scene)[to - 1]);
-      assert.deepEqual(faces, ['unaware', 'checking']);
+      assert.deepEqual(faces, ['unaware', 'knows']);
     }
     assert.equal(informed.length, 9);
   }

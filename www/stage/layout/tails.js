@@ -61,8 +61,8 @@ function isObstructed(layout, path) {
  */
 export function withClearTail(layout, path, sender, incoming, headLength) {
   const heads = incoming.map((one) => pointAt(one, 1 - (HEAD.center * headLength) / lengthOf(one)));
-  const isClear = (/** @type {Path} */ one) =>
-    heads.every((head) => distanceToPath(head, one) >= HEAD.clearance * headLength);
+  const clearanceOf = (/** @type {Path} */ one) => Math.min(...heads.map((head) => distanceToPath(head, one)));
+  const isClear = (/** @type {Path} */ one) => clearanceOf(one) >= HEAD.clearance * headLength;
   if (isClear(path)) return path;
   // In a shape, a message must stay on its link.
   for (const shift of layout.isShaped ? [] : SHIFTS) {
@@ -70,9 +70,12 @@ export function withClearTail(layout, path, sender, incoming, headLength) {
     if (isClear(moved) && !isObstructed(layout, moved)) return moved;
   }
   const wall = shareAtCrossing(path, layout.walls ?? []) ?? Infinity;
+  // Between close neighbors, no start may be clear. Less than a pixel more is not worth a shorter arrow.
+  let best = path;
   for (const start of LATE_STARTS.filter((share) => share < wall / 2)) {
     const shortened = resampled(path, (share) => pointAt(path, start + (1 - start) * share));
     if (isClear(shortened)) return shortened;
+    if (clearanceOf(shortened) > clearanceOf(best) + 1) best = shortened;
   }
-  return path;
+  return best;
 }
