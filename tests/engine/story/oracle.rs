@@ -164,7 +164,7 @@ fn check_count(played: &Played, count: &StoryCount) {
         _ if played.ends_rolling_restart(count) => return,
         (_, QuestionKind::Update) => &["learned", "repaired", "wrote"],
         (_, QuestionKind::Dead | QuestionKind::Left | QuestionKind::Split) => &["belief", "accused"],
-        (_, QuestionKind::Back | QuestionKind::Members) => &["belief", "accused", "up"],
+        (_, QuestionKind::Back | QuestionKind::Members) if !count.counts_rings => &["belief", "accused", "up"],
         (_, QuestionKind::Service) => &["serves", "takeover", "belief", "accused", "up"],
         _ => &["message", "useful", "redundant", "refused", "takeover"],
     };

@@ -9,6 +9,7 @@ use gossip_workshop::observe::frame::{Frame, bits};
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::consul::Consul;
 use gossip_workshop::protocols::program::STARTER;
+use gossip_workshop::protocols::riak::Riak;
 use gossip_workshop::registry;
 use gossip_workshop::report::{Fact, Leadership, Row, Status};
 use gossip_workshop::sim::Simulation;
@@ -33,6 +34,8 @@ pub struct Cluster {
     processes: RefCell<((usize, u32), Vec<u8>)>,
     /// A typed copy of the run, advanced on demand, because `Engine` does not expose a Consul server's leader.
     consul: RefCell<Option<Simulation<Consul, Bare>>>,
+    /// The same for a Riak node's ring.
+    riak: RefCell<Option<Simulation<Riak, Bare>>>,
 }
 
 impl Cluster {
@@ -54,6 +57,7 @@ impl Cluster {
             commands,
             processes: RefCell::default(),
             consul: RefCell::default(),
+            riak: RefCell::default(),
         }
     }
 
@@ -75,6 +79,7 @@ impl Cluster {
         self.run.command(command).unwrap_or_else(|problem| panic!("{command}: {problem:?} # {self}"));
         self.commands.push((self.run.now(), command.into()));
         self.consul.take();
+        self.riak.take();
     }
 
     pub fn wait(&mut self, time: Duration) {
@@ -109,6 +114,17 @@ impl Cluster {
         });
         run.advance(self.run.now(), u64::MAX);
         run.protocol().reporter().leadership(run.node(NodeId::new(node)))
+    }
+
+    /// Returns whether a Riak node's ring includes `member`.
+    fn ring_includes(&self, node: u32, member: NodeId) -> bool {
+        let mut riak = self.riak.borrow_mut();
+        let run = riak.get_or_insert_with(|| {
+            let (settings, commands) = registry::prepare::<Riak>(&self.run.setup()).unwrap();
+            Simulation::new(settings, commands).unwrap()
+        });
+        run.advance(self.run.now(), u64::MAX);
+        run.protocol().reporter().ring_includes(run.node(NodeId::new(node)), member) == Some(true)
     }
 
     /// Returns the (sender, receiver) pairs that no partition or cut link separates.
@@ -286,6 +302,11 @@ impl State<'_> {
                 is_witness().then(|| all(&is_subject, &[Belief::Left, Belief::Unknown]))
             }
             QuestionKind::Dead | QuestionKind::Left => is_witness().then(|| all(&is_subject, &gone)),
+            QuestionKind::Back if self.cluster.protocol == "riak" && question.action == QuestionAction::Join => {
+                let is_off_ring = |other| is_subject(other) && !self.cluster.ring_includes(node, NodeId::new(other));
+                is_witness()
+                    .then(|| all(&is_subject, &[Belief::Alive, Belief::Unknown]) && all(&is_off_ring, &[Belief::Alive]))
+            }
             QuestionKind::Back => is_witness().then(|| all(&is_subject, &[Belief::Alive])),
             QuestionKind::Members => Some(all(&|other| self.is_running(other), &[Belief::Alive])),
             QuestionKind::Split => {
