@@ -186,7 +186,9 @@ function contentTokens(row, width, size, labelWidth) {
  * @param {{ width: number, size: number, labelWidth?: number, clockBelow?: boolean }} options
  */
 export function drawRow(row, { width, size, labelWidth = 0, clockBelow = false }) {
-  const step = row.section === 'details' ? Math.max(FONT, size * 0.8) * 1.4 : size * 1.6 + GAP;
+  // A missing detail is a chip, which needs a full line.
+  const isSmall = row.section === 'details' && row.status !== 'missing';
+  const step = isSmall ? Math.max(FONT, size * 0.8) * 1.4 : size * 1.6 + GAP;
   const clock = clockTokens(row.clock, size);
   const clockWidth = clock.reduce((sum, token) => sum + token.width + GAP, -GAP);
   let [x, lines, widest] = [0, 1, 0];
