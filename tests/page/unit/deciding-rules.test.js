@@ -89,7 +89,7 @@ function firstConflict(run) {
 
 test('last writer: the later timestamp wins, or else the higher node, and the card shows which', () => {
   const cases = [
-    ['at 3s inject 2 tea; at 3s inject 1 jam', 'tea', ['both at 3.0 s', 'by node 1', 'by node 2']],
+    ['at 3s inject 2 tea; at 3s inject 1 jam', 'tea', ['tie at 3.0 s', 'by node 1', 'by node 2']],
     ['at 3s inject 2 tea; at 3.002s inject 1 jam', 'jam', ['at 3.000 s', 'at 3.002 s']],
     ['at 1s clock 1 +5s; at 3s inject 1 jam; at 4s inject 2 tea', 'jam', ['at 8.0 s', 'at 4.0 s']],
   ];

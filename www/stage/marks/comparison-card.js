@@ -7,7 +7,7 @@ import { strokePart } from './arrow.js';
 import { spotsBeside } from './beside.js';
 import { drawOutlined, measure, write, writeFitting } from './text.js';
 
-/** @import { Held, StateComparison } from '../../engine/generated.js' */
+/** @import { Held, WriteStamp } from '../../engine/generated.js' */
 /** @import { Exchange } from '../traffic/exchanges.js' */
 /** @import { Box } from '../layout/boxes.js' */
 /** @import { Scene } from '../scene.js' */
@@ -64,15 +64,14 @@ function textOf(held) {
 
 /**
  * Says why the last writer wins: the two timestamps, with enough digits to differ, or in a tie the two writers.
- * @param {StateComparison['stamps']} stamps
+ * @param {WriteStamp[]} stamps
  */
 function stampNotes(stamps) {
   const say = words.marks.exchange;
-  const timesWith = (/** @type {number} */ digits) =>
-    stamps.map((one) => (one ? `${decimal(one.at / 1e6, digits)} s` : ''));
+  const timesWith = (/** @type {number} */ digits) => stamps.map(({ at }) => `${decimal(at / 1e6, digits)} s`);
   const times = [1, 2, 3, 4, 5, 6].map(timesWith).find(([first, second]) => first !== second);
-  if (times) return { notes: times.map((time) => time && say.writtenAt(time)), more: '' };
-  return { notes: stamps.map((one) => (one ? say.writtenBy(one.node) : '')), more: say.bothAt(timesWith(1)[0]) };
+  if (times) return { notes: times.map(say.writtenAt), more: '' };
+  return { notes: stamps.map(({ node }) => say.writtenBy(node)), more: say.tieAt(timesWith(1)[0]) };
 }
 
 /**
@@ -96,9 +95,10 @@ function cardOf({ compared, outcome }, showsVersions, keepsAll) {
   if (stamps.some(Boolean)) {
     // The two nodes may differ only in which losing writes they have seen.
     if (winner === null) return { node, rows, verdict: say.same, more: '' };
-    const { notes, more: tie } = stampNotes(stamps);
-    const stamped = rows.map((row, side) => ({ ...row, isNewer: side === winner, version: notes[side] }));
-    return { node, rows: stamped, verdict: '', more: tie };
+    rows[winner].isNewer = true;
+    if (!stamps[0] || !stamps[1]) return { node, rows, verdict: say.new, more: '' };
+    const { notes, more: tie } = stampNotes([stamps[0], stamps[1]]);
+    return { node, rows: rows.map((row, side) => ({ ...row, version: notes[side] })), verdict: '', more: tie };
   }
   let verdict = result === 'merges' && outcome === 'repaired' && keepsAll ? say.merged : say.differ;
   if (rows.some(({ isNewer }) => isNewer)) {

@@ -50,7 +50,7 @@ export const marks = {
     merged: 'vereint',
     conflict: 'Konflikt: beide bleiben',
     writtenAt: (/** @type {string} */ time) => `bei ${time}`,
-    bothAt: (/** @type {string} */ time) => `beide bei ${time}`,
+    tieAt: (/** @type {string} */ time) => `gleich bei ${time}`,
     writtenBy: (/** @type {number} */ node) => `von Knoten ${node}`,
     countsOf: (/** @type {number[]} */ nodes) => `Stände der Knoten ${nodes.join(' + ')}`,
     differ: 'ungleich',

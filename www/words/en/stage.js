@@ -52,7 +52,7 @@ export const marks = {
     merged: 'merged',
     conflict: 'conflict: both kept',
     writtenAt: (/** @type {string} */ time) => `at ${time}`,
-    bothAt: (/** @type {string} */ time) => `both at ${time}`,
+    tieAt: (/** @type {string} */ time) => `tie at ${time}`,
     writtenBy: (/** @type {number} */ node) => `by node ${node}`,
     countsOf: (/** @type {number[]} */ nodes) => `counts of nodes ${nodes.join(' + ')}`,
     differ: 'differ',

@@ -50,7 +50,7 @@ export const marks = {
     merged: 'fusionado',
     conflict: 'conflicto: quedan ambos',
     writtenAt: (/** @type {string} */ time) => `a los ${time}`,
-    bothAt: (/** @type {string} */ time) => `ambos a los ${time}`,
+    tieAt: (/** @type {string} */ time) => `empate a ${time}`,
     writtenBy: (/** @type {number} */ node) => `del nodo ${node}`,
     countsOf: (/** @type {number[]} */ nodes) => `cuentas de nodos ${nodes.join(' + ')}`,
     differ: 'difieren',
