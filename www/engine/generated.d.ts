@@ -1665,7 +1665,10 @@ export type NodeCard = {
   truth: Truth,
   /** The node's rows at the query's `since` time. */
   before: Array<Row>,
-  /** The listed peers whose heartbeats the node monitors, each with the microseconds since its latest new heartbeat. */
+  /**
+   * The listed peers whose heartbeats the node monitors, each with the microseconds since its latest new heartbeat.
+   * Until the first one arrives, they count from the start of the timeout.
+   */
   heartbeat_ages?: Array<[NodeId, number]>,
   /** A one-line summary; may be empty. */
   title: string,
