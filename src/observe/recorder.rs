@@ -161,6 +161,13 @@ impl Recorder {
         self.flights.attempt(flight)
     }
 
+    /// Returns when the protocol wrote the message that left at `sent` and `matches`. Over TCP, that can be earlier,
+    /// because of a handshake or a retransmission.
+    pub(crate) fn written_at(&self, sent: Instant, matches: impl Fn(&Flight) -> bool) -> Instant {
+        let flight = self.flights(sent).find(|flight| flight.sent == sent && matches(flight));
+        flight.map_or(sent, |flight| self.attempt(flight).written)
+    }
+
     /// Returns the record of which node first accused each node of having failed.
     pub fn accusations(&self) -> &Accusations {
         &self.accusations

@@ -62,13 +62,10 @@ impl Reports<'_> {
         let period = match query.sent_at.map(instant) {
             Some(at) if at > now => return Ok(Vec::new()),
             Some(at) => {
-                // A retransmission carries what the protocol sent earlier.
-                let recorder = self.present.recorder();
-                let is_asked = |flight: &&Flight| {
-                    (flight.sent, Some(flight.from), Some(flight.to)) == (at, query.from, query.to)
+                let written = self.present.recorder().written_at(at, |flight| {
+                    (Some(flight.from), Some(flight.to)) == (query.from, query.to)
                         && query.kind.is_none_or(|kind| kind == flight.kind)
-                };
-                let written = recorder.flights(at).find(is_asked).map_or(at, |flight| recorder.attempt(flight).written);
+                });
                 (written, written)
             }
             None => (self.since(query).unwrap_or_else(|| self.recent(1)), now),

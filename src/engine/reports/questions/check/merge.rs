@@ -66,7 +66,7 @@ fn describe_versions(world: &dyn World, updates: &[Update], counts: fn(&u32, &u3
     let erased = erased_versions(world);
     let is_covered = |write: &Update| {
         let Some(version) = versions.get(&write.subject) else { return false };
-        // An erased write is an earlier one, despite its higher version.
+        // An empty restart resets the versions, so a write that it erased is older even if its version is higher.
         counts(&write.version, version) || erased.contains(write)
     };
     let all = match accumulates(world) {

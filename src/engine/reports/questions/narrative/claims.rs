@@ -14,14 +14,6 @@ const MAX_EVENTS: u64 = 20_000;
 const BATCH_EVENTS: u64 = 500;
 
 impl Reports<'_> {
-    /// Returns when the protocol sent a message. Over TCP, it may have left later, such as after a handshake.
-    fn written_at(&self, arrow: &NarrativeArrow) -> f64 {
-        let recorder = self.present.recorder();
-        let name = (arrow.from, arrow.to, arrow.kind, instant(arrow.sent));
-        let flight = recorder.flights(instant(arrow.sent)).find(|one| (one.from, one.to, one.kind, one.sent) == name);
-        flight.map_or(arrow.sent, |flight| micros(recorder.attempt(flight).written))
-    }
-
     /// Sets the `claim` of each arrow that makes its receiver suspect a node, mark it dead, or refute.
     pub(super) fn add_claims(&self, arrows: &mut [NarrativeArrow]) {
         // Other detectors gossip only heartbeats, or have a dedicated message kind for declaring a node dead.
@@ -31,8 +23,11 @@ impl Reports<'_> {
         let accuses = |arrow: &NarrativeArrow| {
             matches!(arrow.belief, Some(Belief::Suspect | Belief::Dead)) || arrow.step == Some(NarrativeStepId::Refuted)
         };
+        let written_at = |&NarrativeArrow { from, to, kind, sent, .. }: &NarrativeArrow| {
+            self.present.recorder().written_at(instant(sent), |one| (one.from, one.to, one.kind) == (from, to, kind))
+        };
         let accusing = arrows.iter_mut().filter(|arrow| accuses(arrow));
-        let mut accusing: Vec<_> = accusing.map(|arrow| (self.written_at(arrow), arrow)).collect();
+        let mut accusing: Vec<_> = accusing.map(|arrow| (micros(written_at(arrow)), arrow)).collect();
         let departures = accusing.iter().map(|(at, _)| *at);
         let Some((first, last)) = departures.clone().reduce(f64::min).zip(departures.reduce(f64::max)) else { return };
         let mut replay = self.rewind(instant(first - 1.0));

@@ -25,7 +25,7 @@ struct Awaited {
     is_deferred: bool,
     /// If the command removes members, its progress. That is the result unless a node refuses.
     eviction: Option<Eviction>,
-    /// The removal's result just before the current command, if that command tries to remove one of the same members.
+    /// The result of `eviction` so far, saved when a later command tries to remove one of its members again.
     before_command: Option<StoryResult>,
 }
 

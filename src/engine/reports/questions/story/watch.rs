@@ -242,7 +242,7 @@ pub(super) fn is_repair(action: Action) -> bool {
 /// Returns whether a new write keeps its writer's earlier one, as in a set or a counter.
 fn adds_to(world: &dyn World, new: &Raised, old: &Raised) -> bool {
     let Topic::Updates(updates) = &new.topic else { return false };
-    // The topics are equal if the writer has lost its data, and reuses the version.
+    // A writer that has lost its data reuses the version, so both writes look like the same update.
     new.topic != old.topic && merge::accumulates(world) && !updates.iter().any(|one| world.is_deletion(*one))
 }
 

@@ -1,7 +1,7 @@
 //! Records which message first tells each node that another has started.
 //!
-//! Where each start has a generation, or a join spreads with the ring, a node marks its peer alive only after checking
-//! with it. The reply to that check is not what brought the news.
+//! In Cassandra and Riak, a node that hears of a new peer checks with it before marking it alive. The reply to that
+//! check is not what brought the news.
 
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::action::raised::Raised;
