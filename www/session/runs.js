@@ -33,12 +33,18 @@ export function difference(then, now, usual) {
 }
 
 /**
+ * Returns how many rounds of `to` make one of `line`. A run with longer rounds must not seem to finish sooner.
+ * @param {Pick<Line, 'length'>} line
+ * @param {Pick<Line, 'length'>} to
+ */
+export const roundRatio = (line, to) => (line.length && to.length ? line.length / to.length : 1);
+
+/**
  * Moved sideways until both runs were told something in the same round: only then can their shapes be compared.
  * @param {Omit<Line, 'setup'>} line @param {Line} to
  */
 export function aligned({ round, told, length }, to) {
   const shift = told === null || to.told === null ? 0 : to.told - told;
-  // A run with longer rounds must not seem to finish sooner.
-  const scale = length && to.length ? length / to.length : 1;
+  const scale = roundRatio({ length }, to);
   return round.map((at) => at * scale + shift);
 }

@@ -68,3 +68,19 @@ test('a late restart does not move Chart’s mark away from the story’s rounds
   assert.equal(current.answeredIn, Number(/(\d+) round/.exec(page.lines[1])[1]));
   assert.ok(rounds > 28, 'the axis includes the restart');
 });
+
+test('Chart’s axis includes an earlier run with longer rounds', async () => {
+  const [slow, fast] = await Promise.all(
+    ['5s', '1s'].map((interval) => FreePlay.start(`nodes 12; set interval ${interval}; at 0s inject 1`)),
+  );
+  for (const page of [slow, fast]) await page.run.seek(100 * SECOND);
+  const app = Object.create(slow);
+  const chart = new SpreadView(app);
+  await chart.record();
+  Object.setPrototypeOf(app, fast);
+  app.usual = () => '';
+  chart.nextRun();
+  const { rounds, earlier } = await chart.load();
+  const end = earlier[0].x[earlier[0].y.indexOf(100)];
+  assert.ok(end > 12 && rounds >= end, `the curve ends at ${end}, and the axis at ${rounds}`);
+});

@@ -1,7 +1,7 @@
 /** A view of how far an update has spread, against the theory, earlier runs and the run being compared. */
 import { roundsOf } from '../../engine/answer-summary.js';
 import { roundOf, roundReached } from '../../engine/rounds.js';
-import { aligned, difference } from '../../session/runs.js';
+import { aligned, difference, roundRatio } from '../../session/runs.js';
 import { plotView } from '../../views/plot/index.js';
 import { COLOR } from '../../views/shapes.js';
 import { words } from '../../words/words.js';
@@ -146,8 +146,10 @@ export class SpreadView {
     const other = beside && (await curveOf(beside));
     const { seen, interval } = run.shown;
     // A finished spread keeps its axis, however long the run goes on.
-    const ends = [whole, other].map((curve) => (curve?.answeredIn && curve.changedIn) || (curve?.round.at(-1) ?? 0));
-    ends.push(...this.#earlier.map(({ answeredIn = 0 }) => answeredIn));
+    const ends = [whole, ...(other ? [other] : [])].map(
+      (curve) => ((curve.answeredIn && curve.changedIn) || (curve.round.at(-1) ?? 0)) * roundRatio(curve, current),
+    );
+    ends.push(...this.#earlier.map((line) => (line.answeredIn ?? 0) * roundRatio(line, current)));
     const scale = interval / (current.length ?? interval);
     this.basis = forecast.sentence;
     const start = app.knob('clock') === 'rounds' ? Math.floor(current.told ?? 0) : (current.told ?? 0);
