@@ -111,6 +111,11 @@ test('the run and the shortcut preference that release 08d9a35 stored come back'
   await expect(page.locator('[data-action=shortcuts]')).toHaveAttribute('aria-pressed', 'false');
 });
 
+test('a comparison that release 08d9a35 stored names its setting, which What if no longer offers', async ({ page }) => {
+  await reloadWith(page, '08d9a35/sessionStorage-suspicion.json', 6);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('With suspicion off instead of on');
+});
+
 test('the run that release 00979b8 kept for a reload comes back', async ({ page }) => {
   await reloadWith(page, '00979b8/sessionStorage.json', 6);
   await expect(page.locator('#top > [data-action=undo]')).toHaveText('Undo: look up at node 5');

@@ -5,7 +5,7 @@ import { shownViews } from '../../../views/stage-views.js';
 import { words } from '../../../words/words.js';
 import { FailureFinder, finderActions } from '../find-failure/finder.js';
 import { FailurePanel } from '../find-failure/panel.js';
-import { isAdjustable, mainFields } from './controls.js';
+import { anyField, isAdjustable, mainFields } from './controls.js';
 import { Experiment } from './experiment.js';
 import { isAllowed, offerText, suggestionOf } from './offers.js';
 import { Panel } from './panel.js';
@@ -67,7 +67,9 @@ class WhatIf {
   /** The setting that has changed. */
   get field() {
     const { change } = this.experiment;
-    return change && this.row.isOpen ? this.row.fields.find(({ name }) => name === change.name) : undefined;
+    if (!change || !this.row.isOpen) return undefined;
+    // An earlier release may have stored a change of a setting that the row no longer has.
+    return this.row.fields.find(({ name }) => name === change.name) ?? anyField(this.#app, change.name);
   }
 
   /** A lesson's step, Compare and other views keep their room. */
