@@ -130,6 +130,8 @@ export class Turn {
     const isStagedByStep = view.since !== null;
     if (fits && !view.places) Object.assign(view, picture);
     else if (!fits && this.#keepsPicture && !isStagedByStep) view.stage({ color: view.color, arrange: view.arrange });
+    // The language may have changed.
+    if (fits && picture) view.labels = picture.labels;
     this.#keepsPicture = fits;
   }
 

@@ -6,7 +6,7 @@ import { addressOf } from '../../../www/lessons/address.js';
 import { COURSE } from '../../../www/lessons/course.js';
 import { LOOKS } from '../../../www/stage/colors.js';
 import { faceOf } from '../../../www/stage/marks/nodes.js';
-import { words } from '../../../www/words/words.js';
+import { loadLanguage, speak, words } from '../../../www/words/words.js';
 import { app, caption, frame, press } from '../app/app.js';
 import '../../../www/lessons/mount.js';
 import { isSelected } from '../lessons/selected.js';
@@ -105,6 +105,17 @@ test('a task’s marks do not outlast its run', async () => {
   await app.goHome();
   await frame();
   assert.deepEqual([app.stage.scene.coloring.name, app.view.hasTask], ['knows', false]);
+});
+
+test('a task’s labels follow a change of language', async (t) => {
+  await beginTask(lessonOf('refutation'));
+  await press('kill');
+  await loadLanguage('de');
+  t.after(() => speak('en'));
+  speak('de');
+  app.refresh();
+  await frame(GLIDE_MS);
+  assert.match(app.view.labels.about, /Knoten 3/);
 });
 
 test('lessons have the dots and the colors of free play', async () => {
