@@ -13,6 +13,7 @@ import { failureLabel } from './failure-label.js';
 import { flightAt, flightOf } from './flight.js';
 import { isOnePicture, keepsPast, pastArrows } from './past.js';
 import { pullLabel } from './pull-label.js';
+import { updateLabel } from './update-label.js';
 import { isForClient } from './waiting.js';
 
 /** @import { NarrativeArrow } from '../../engine/generated.js' */
@@ -60,7 +61,7 @@ function meaningOf(scene, arrow) {
   if (accusers.length > 0) return words.marks.confirmations(accusers.length);
   const own = step && question?.kind !== 'update' && say.steps[step];
   if (own) return own;
-  const value = question?.is_removal ? words.marks.removal : question?.value;
+  const value = updateLabel(question?.value, question?.is_removal);
   const pull = pullLabel(scene, kind, role === 'cause' ? newsOf(arrow) || value : '');
   if (pull) return pull;
   if (role !== 'cause' || !question) return label;

@@ -1,11 +1,11 @@
 /** One round of a spread in a large cluster: its news, its duplicates and its losses. */
 import { lastActionAt } from '../../engine/acts.js';
-import { words } from '../../words/words.js';
 import { pathBetween, straightPath } from '../layout/paths.js';
 import { MAX_NARRATED_NODES } from '../transit.js';
 import { failureLabel } from './failure-label.js';
 import { flightAt } from './flight.js';
 import { faint } from './routine.js';
+import { updateLabel } from './update-label.js';
 
 /** @import { MessageArrow, Sight } from './index.js' */
 
@@ -55,7 +55,7 @@ export function roundArrows(scene) {
     const { isLost, ...flight } = flightAt(scene, message, pathOf(scene, message));
     if (isLost) {
       // Of equal labels that have a rank, only one is written.
-      const value = question.is_removal ? words.marks.removal : question.value;
+      const value = updateLabel(question.value, question.is_removal);
       const label = failureLabel(value ?? kinds[message.kind].label, message.fate);
       return { ...flight, variant: 'lost', color: 'ink', label, labelRank: FIRST_LOSS_RANK + i };
     }

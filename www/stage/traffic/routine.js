@@ -9,6 +9,7 @@ import { DIMMED } from '../visual-language.js';
 import { failureLabel } from './failure-label.js';
 import { flightAt } from './flight.js';
 import { pullLabel } from './pull-label.js';
+import { updateLabel } from './update-label.js';
 import { isAwaited, isHeld } from './waiting.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -43,7 +44,7 @@ function contentOf(scene, flights, i, hasNews) {
   if (row) return rowText(view, spec, row);
   if (!spec.row && spec.label !== undefined) return labelOf(view, spec.label);
   const update = flights.told[flights.tells[i] - 1];
-  const name = update?.is_removal ? words.marks.removal : update?.name;
+  const name = updateLabel(update?.name, update?.is_removal);
   const pull = pullLabel(scene, flights.kind[i], name);
   if (pull) return pull;
   // A probe that repeats a known update is still a probe, and a share of an average is no update.
