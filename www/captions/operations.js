@@ -32,7 +32,8 @@ function rollingScene({ run: { shown }, view }, { start, end, gap, victims }) {
   const say = words.load.rolling;
   const topic = `rolling ${start}`;
   if (shown.now < end) return { text: say.restarting(say.pace(gap / 1e6)), topic };
-  const result = say.result(durationText(end - start), victims.length);
+  // A phone's line would end between the number and its unit.
+  const result = say.result(durationText(end - start).replace(' ', '\u00a0'), victims.length);
   if (shown.now >= end + AFTERMATH_US) {
     const offersOtherPace = !view.earlierFigure && !view.lessonActs;
     return { text: result, topic: `${topic} result`, button: offersOtherPace ? 'otherPace' : undefined };

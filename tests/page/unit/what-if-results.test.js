@@ -241,6 +241,10 @@ test('the panel never shows two equal figures for a difference that the caption 
   ];
   assert.deepEqual(figuresOf([[40, 0]], rare), { isMean: true, texts: ['0', '2'] });
   assert.deepEqual(figuresOf([[20, 10.6]], [[20, 11.4]]), { isMean: false, texts: ['10.6', '11.4'] });
+  const inRounds = madeUp('spread-time', 'seconds', [[20, 5.01]], [[20, 5.04]]);
+  inRounds.asked.unit = 'rounds';
+  inRounds.comparison.verdict = 'more';
+  assert.match(decisiveFigures(inRounds).texts.join(), /^5\.01\srounds,5\.04\srounds$/);
 });
 
 test('heavy loss does not read as faster detection', async () => {

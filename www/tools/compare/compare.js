@@ -68,7 +68,7 @@ export class Comparison {
   async begin(right) {
     const app = this.#app;
     const asked = app.currentNavigation();
-    // A saved run that is still coming back would move the new one to its own time. `resume` reports its errors.
+    // A saved run that is still being restored would move the new one to its own time. `resume` reports its errors.
     await this.#resuming?.done.catch(() => {});
     if (asked.aborted) return false;
     const second = await this.#open(right);

@@ -144,6 +144,7 @@ export function pairOf(finding) {
 function preciseText(value, unit) {
   const digits = (/** @type {number} */ amount) => (amount >= 100 ? 0 : digitsFor(amount) + 1);
   if (unit === 'share') return percent(value, 1, digits(100 * value));
+  if (unit === 'rounds') return words.rounds(value, 2);
   const suffix = unit === 'seconds' ? '\u00a0s' : unit === 'bytes-per-second' ? '\u00a0B' : '';
   return decimal(value, digits(value), 0) + suffix;
 }
