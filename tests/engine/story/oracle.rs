@@ -71,6 +71,17 @@ impl Played {
         starts.any(|start| count.since == start && ROLLING_MICROS.contains(&(count.at - start)))
     }
 
+    /// Returns whether the last live node without the latest update went down at some point after `since`.
+    fn has_stopped_last_uninformed(&mut self, since: f64) -> bool {
+        let mut is_complete = |at: f64| {
+            let at = Instant::from_micros(at as u64);
+            self.run.seek(at);
+            self.run.frame(at).state.iter().all(|state| state & bits::UP == 0 || state & bits::KNOWS > 0)
+        };
+        let mut stops = self.log.iter().filter(|line| line.kind == "down" && line.at_us > since);
+        stops.any(|stop| !is_complete(stop.at_us - 1.0) && is_complete(stop.at_us))
+    }
+
     fn state(&self, node: u32) -> (bool, bool) {
         let state = self.run.frame(self.run.now()).state[node as usize - 1];
         (state & bits::UP > 0, state & bits::FROZEN > 0)
@@ -282,7 +293,7 @@ fn the_story_agrees_with_the_commands_and_the_log() {
 fn merged_writes_keep_their_results_during_rolling_restarts() {
     for rule in ["counter", "union", "or-set", "siblings", "tombstones", "last-writer"] {
         for seed in every_nth(10, 1..=60) {
-            let played = play(&format!("anti-entropy; set merge {rule}"), seed, choose_around_restarts);
+            let mut played = play(&format!("anti-entropy; set merge {rule}"), seed, choose_around_restarts);
             println!("{rule}, seed {seed}: at {}", played.run.setup().commands.join("; at "));
             let story = story(&*played.run);
             check_every_command_is_listed(&played, &story);
@@ -294,7 +305,9 @@ fn merged_writes_keep_their_results_during_rolling_restarts() {
             }
             // An earlier write may have been overwritten on its way.
             if let Some(last) = story.lines.iter().rfind(is_write) {
-                assert!(last.result.is_some() || last.is_open, "{last:?}");
+                // A spread that is complete only because its last uninformed node has stopped gets no time.
+                let has_result = last.result.is_some() || last.is_open;
+                assert!(has_result || played.has_stopped_last_uninformed(last.at), "{last:?}");
             }
         }
     }
