@@ -76,7 +76,8 @@ export default {
       does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`],
       until: '8 rounds',
       duration: 6,
-      view: { ...AT_ASKED, traffic: { senders: [ASKED] } },
+      // The arrows that end at the wall are so short that their labels would land on other arrows.
+      view: { ...AT_ASKED, traffic: { senders: [ASKED] }, messages: { exchange: { label: '', rejected: '' } } },
     },
     { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 2, view: AT_ASKED },
     { name: 'end', on: 'stale', view: { paths: true } },

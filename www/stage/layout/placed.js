@@ -9,7 +9,7 @@ import { emptyLayout } from './layout.js';
 /** In ems. The smallest has room for a number, and the others for a value too. */
 const RADIUS = { min: 1.1, upright: 1.8, max: 2.3 };
 /** In ems. A phone's stage counts as upright even while a question leaves it little height. */
-const UPRIGHT_WIDTH = 28;
+export const UPRIGHT_WIDTH = 28;
 /** In ems: room for a timer ring or a glow at the edge of the stage. */
 const MARGIN = 0.7;
 /** The least distance between two nodes, in radii. */
