@@ -5,6 +5,7 @@
 
 mod advise;
 mod aliases;
+#[cfg(feature = "cli")]
 mod cards;
 mod central;
 #[cfg(feature = "cli")]

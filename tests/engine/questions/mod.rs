@@ -6,6 +6,7 @@ mod cases;
 mod claims;
 mod network;
 mod overlap;
+#[cfg(feature = "cli")]
 mod own_steps;
 mod random;
 mod record;

@@ -8,6 +8,7 @@ mod cases;
 mod edge_cases;
 #[cfg(feature = "cli")]
 mod failovers;
+#[cfg(feature = "cli")]
 mod lookups;
 #[cfg(feature = "cli")]
 mod merges;
