@@ -201,10 +201,11 @@ fn foca(release: &Release) -> Result {
     run(release.command("cargo", &release.unpack_foca()?).arg("test"))
 }
 
+/// Makes a release build, as the manual does. An unoptimized one is too large for the browser's session storage.
 fn foca_wasm(release: &Release) -> Result {
     tools::wasm_tools(release.shell)?;
     let mut command = release.command("wasm-pack", &release.unpack_foca()?);
-    run(command.args(["build", "--dev", "--mode", "no-install", "--out-dir"]).arg(release.output.join("foca")))
+    run(command.args(["build", "--mode", "no-install", "--out-dir"]).arg(release.output.join("foca")))
 }
 
 fn foca_page(release: &Release) -> Result {

@@ -4,7 +4,7 @@ import { linkTo, press, status } from '../../page/browser/fixtures.js';
 import { withPage } from './browser.mjs';
 
 const PAGE = new URL('../../../www/dist/gossip-workshop.html', import.meta.url).href;
-// The engine is unoptimized, and the page plays in slow motion.
+// The page plays in slow motion.
 const expect = baseExpect.configure({ timeout: 120_000 });
 
 await withPage(async (page) => {
