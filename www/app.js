@@ -20,6 +20,7 @@ import { wantsStillness } from './ui/look.js';
 import { Notice } from './ui/notice.js';
 import { defaultSpeed, durationUs } from './engine/pace.js';
 import { Sentence } from './captions/sentence.js';
+import { present } from './presentation.js';
 import { Repertoire } from './stage/repertoire.js';
 import { Stage } from './stage/stage.js';
 import { Top } from './actions/top.js';
@@ -32,42 +33,8 @@ import { callCrashed, translated, words } from './words/words.js';
 /** @import { Catalog, MessageName, Setup } from './engine/types.js' */
 /** @typedef {{ client: EngineClient, catalog: Catalog }} Engine */
 
-/**
- * What a part wants to hear of.
- * @typedef {object} Hooks
- * @property {import('./actions/gate.js').Actions} [actions]  New actions.
- * @property {import('./actions/gate.js').Overrides} [overrides]  Changes to existing actions, by activity.
- * @property {import('./session/navigation.js').RouteHandlers} [routes]  Opens forms of the address.
- * @property {import('./session/file-opener.js').FileHandlers} [files]  Opens kinds of files.
- * @property {Partial<import('./stage/repertoire.js').Additions>} [stage]  More of what a stage can show.
- * @property {() => Promise<void>} [prepare]  Loads what the first picture needs.
- * @property {() => void} [opened]  Another run is on screen.
- * @property {() => void} [started]  The page has opened its first run.
- * @property {() => void} [acted]  The user has triggered an action on the run or its picture.
- * @property {(elapsedMs: number) => void} [frame]  With every animation frame. Frames stop while nothing changes: see ui/frame-loop.js.
- * @property {() => void} [paint]  Ten times a second, while there are frames.
- * @property {() => Promise<void>} [read]  Four times a second, if the run has moved: for curves and tables, which cost more.
- * @property {() => number | undefined} [tempo]  A factor on the run's speed. The first part that gives one decides.
- * @property {() => Record<string, unknown>} [remember]  The part's state as JSON, under its name, to save with the run.
- * @property {(state: Record<string, any>) => void} [recall]  Receives that state when the saved run is opened again.
- * @property {() => void} [restyle]  Another theme or text size.
- * @property {() => void} [captionChanged]  A new caption is about to be fitted into its line.
- * @property {() => string} [headline]  A caption that replaces even the activity's; '' = nothing to say.
- * @property {() => string} [sentence]  A caption that replaces the run's own, if the activity has none.
- * @property {(press: import('./ui/keys.js').KeyPress) => boolean} [key]  Whether it took the key.
- * @property {(text: string) => Promise<void>} [command]  A command that the run has just obeyed, for other runs on screen.
- * @property {() => { label: string, ending: string, make: () => Promise<Blob> }[]} [exports]  What can be taken home of it.
- * @property {() => Promise<import('./views/slides/types.js').SlideFigure[]>} [figures]  What Share can export for slides.
- * @property {() => Shared | null} [shared]  What Share links to instead of the run.
- */
-/**
- * @typedef {object} Shared  The subject of the Share dialog.
- * @property {'run' | 'step' | 'lesson' | 'plan'} kind
- * @property {string} about
- * @property {string} hash  The link's fragment, without the #.
- * @property {string} fileName
- * @property {string} [markdown]  The source of a user's lesson.
- */
+/** @typedef {import('./hooks.js').Hooks} Hooks */
+/** @typedef {import('./hooks.js').Shared} Shared */
 /** @typedef {(app: App) => Hooks} Part */
 
 /** Numbers that change faster than this cannot be read; curve and log cost more than numbers. */
@@ -94,8 +61,6 @@ export class App {
   protocol;
   /** Another run that is on screen, too. @type {{ run: Run, client: EngineClient, stage: Stage, words: string } | null} */
   beside = null;
-  /** Whether a part shows the number beside the stage. */
-  numberAside = false;
   notice = new Notice(byId('notice'));
   #usual;
   #navigation = new Navigation(this);
@@ -268,6 +233,7 @@ export class App {
     this.view.forget();
     this.stage.reset();
     this.#sentence.reset();
+    present(this);
     this.#navigation.keeper.opened();
     for (const { opened } of this.#parts) opened?.();
     this.say('');
@@ -435,13 +401,19 @@ export class App {
     if (session.isTicking || !run.playing) run.tick(elapsed);
     for (const { frame } of this.#parts) frame?.(elapsed);
     this.#wakeOnChange();
-    this.stage.draw(run, this.motion, !frameLoop.isSettling);
-    run.heed(this.stage.needs);
+    this.#draw(present(this));
     const isLast = !frameLoop.isSettling && !session.isTicking;
     if (now - this.#painted > PAINT_MS || isLast) this.#paint(now);
     const isUnread = this.#read.version !== run.version;
     if (isUnread && now - this.#read.at > READ_MS) this.#readOn(now);
     return session.isTicking || isUnread || this.#awaitsEngine;
+  }
+
+  /** @param {boolean} hasNewMode  Whether the caption and the column must follow the stage at once. */
+  #draw(hasNewMode) {
+    if (hasNewMode) this.refresh();
+    this.stage.draw(this.run, this.motion, !frameLoop.isSettling);
+    this.run.heed(this.stage.needs);
   }
 
   /** Any answer from an engine may change the page. While time passes, there are frames anyway. */
@@ -471,6 +443,8 @@ export class App {
   #paint(now) {
     this.#painted = now;
     for (const { paint } of this.#parts) paint?.();
+    // Redraws if a part has just switched a mode, as What if does, so that the browser never shows the old layout.
+    if (present(this)) this.#draw(true);
     this.#sentence.update();
     if (!this.session.modes.has('lesson')) this.view.headline = null;
     const tempos = this.#parts.map(({ tempo }) => tempo?.());

@@ -43,8 +43,6 @@ export class Deck {
     const app = this.#app;
     const { view, run, session } = app;
     view.proposed = app.captioned;
-    const hasCount = view.asks || run.shown.updates > 0 || run.shown.estimates.length > 0;
-    view.number = view.counts && !view.failure && !view.missing && hasCount && !app.numberAside && !session.modes.has('stepping');
     this.#isComplete ||= !app.isOpening || run.acts.length > 0 || session.modes.has('workbench', 'what-if', 'compare');
     const side = this.#isComplete || !run.playing ? '' : 'reserved';
     render(

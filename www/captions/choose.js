@@ -1,7 +1,7 @@
 /** Chooses the caption for the frame on screen. Nothing here changes the page or keeps time. */
 import { words } from '../words/words.js';
 import { crashCaption } from './crash.js';
-import { storyState } from './events.js';
+import { fitsStory } from './events.js';
 import { gestureHint } from './gesture-hint.js';
 import { operationScene } from './operations.js';
 import { heldCommandCaption, questionScene, unaskedUpdateScene } from './question.js';
@@ -12,7 +12,8 @@ import { withoutHints } from './task.js';
 /** @import { Scene, State } from './story.js' */
 
 /**
- * Returns the run as the opening's story sees it, if that applies, and whether the story or a question has the stage.
+ * Returns whether the opening's table of states applies, and whether its story or a question has the stage. This runs
+ * in every frame, so it builds no sentences.
  * @param {App} app
  */
 export function sourceOf(app) {
@@ -21,10 +22,10 @@ export function sourceOf(app) {
   // The opening's story knows nothing of single links or added nodes.
   const isRewired = run.acts.some(({ at, verb }) => at <= run.shown.now && ['cut', 'add-node'].includes(verb));
   const applies = (isOpening && !isRewired) || session.modes.has('lesson', 'real') || !hasQuestion;
-  const state = applies ? storyState(app) : null;
-  const isStory = state !== null && (isOpening || state.value !== '');
-  const isUnasked = !state && unaskedUpdateScene(app) !== null;
-  return { state, isStory, asks: !isStory && !isUnasked && !session.modes.has('lesson') };
+  const hasState = applies && fitsStory(app);
+  const isStory = hasState && (isOpening || Boolean(run.shown.watched_says));
+  const isUnasked = !hasState && unaskedUpdateScene(app) !== null;
+  return { hasState, isStory, asks: !isStory && !isUnasked && !session.modes.has('lesson') };
 }
 
 /**

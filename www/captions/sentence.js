@@ -2,7 +2,7 @@
 import { byId, say } from '../ui/dom.js';
 import { frameLoop } from '../ui/frame-loop.js';
 import { chooseCaption, sourceOf } from './choose.js';
-import { injectedWords } from './events.js';
+import { injectedWords, storyState } from './events.js';
 import { CaptionLine } from './line.js';
 import { readingMs } from './passages.js';
 import { CaptionSpeech } from './speech.js';
@@ -63,7 +63,6 @@ export class Sentence {
   reset() {
     this.scene = null;
     this.#speech.forgetTopics();
-    this.#app.view.asks = !this.#app.isOpening && !this.#app.session.modes.has('lesson');
   }
 
   /**
@@ -78,7 +77,7 @@ export class Sentence {
     if (was === is && !shown.questions?.questions[0]?.interrupts) view.earlierThan = null;
     if (isBranched) this.#speech.forgetTopics();
     // A click that leaves the story's caption as it was still gets a reply.
-    const state = this.#isStory ? sourceOf(this.#app).state : null;
+    const state = this.#isStory && sourceOf(this.#app).hasState ? storyState(this.#app) : null;
     const reply = (was !== is && state?.written) || did;
     const storyText = state && [this.scene?.text, this.#line.text].includes(sceneOf(state).text) ? reply : '';
     const remark = this.#isStory ? storyText : text;
@@ -112,12 +111,11 @@ export class Sentence {
     this.#show(caption);
   }
 
-  /** Returns the frame's caption, and tells the stage whether a question or the opening's story goes with it. */
+  /** Returns the frame's caption. */
   #choose() {
     const app = this.#app;
-    const { state, isStory, asks } = sourceOf(app);
-    app.view.asks = asks;
-    app.view.tellsOpening = isStory && app.isOpening;
+    const { hasState, isStory } = sourceOf(app);
+    const state = hasState ? storyState(app) : null;
     this.#isStory = isStory;
     const { scene, text } = chooseCaption(app, state, performance.now() < this.#passing.until ? this.#passing.text : '');
     this.scene = scene;

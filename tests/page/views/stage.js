@@ -96,7 +96,7 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
     Object.assign(run, { frame, shown: frame, clock: frame.now, tables: engine.tables(), cuts: engine.cuts() });
     Object.assign(run, { zones, rate, speed: rate });
     app.journal.lines = protocol.ring ? engine.log(0, 8192) : [];
-    view.number = view.counts && (view.asks || frame.updates > 0);
+    view.number = view.hasCount(frame);
     const textSizes = painter.textSizes(frame, protocol.groups, size.letters, view);
     const layout = map.look(run, view, { ...sized, ...textSizes }, now, true);
     const kin = view.followed ? repertoire.tools.kin(frame, view.followed) : null;

@@ -24,8 +24,6 @@ import { Timeline } from './timeline.js';
 /** @import { App } from '../../app.js' */
 /** @typedef {'events' | 'actions' | 'colors' | 'costs' | 'log' | 'node' | 'beliefs'} Sheet */
 
-/** Up to so many nodes of one zone stand in a ring, with the number in its middle. */
-const RING = 60;
 /** Gauges are sampled by replay, so above this size the small chart shows the spread, which costs nothing. */
 const MAX_NODES_FOR_SMALL_GAUGE = 100;
 const EVENTS = 12;
@@ -171,14 +169,13 @@ export class Workbench {
   }
 
   paint() {
-    const { shown, zones } = this.#app.run;
+    const { shown } = this.#app.run;
     if (this.#inside && this.#inside.view.node > shown.nodes) this.#inside = null;
     this.#tellMessage();
-    this.#app.numberAside = isOpen(this.#app) && (shown.nodes > RING || (zones.at(-1) ?? 1) > 1);
     this.#paintViews();
     if (!isOpen(this.#app)) return;
     this.#timeline.update();
-    this.#number.textContent = this.#app.numberAside ? numberOf(shown, this.#app.view) : '';
+    this.#number.textContent = this.#app.view.countsInWorkbench ? numberOf(shown, this.#app.view) : '';
     if (this.#sheet === 'colors') renderLegend(this.#colors, this.#app);
     const say = words.workbench;
     const close = this.#raiseButton(null, say.close);

@@ -84,7 +84,7 @@ export const stagePanel = (app, settings) => ({
     stage.draw(run, motion);
     return async (canvas) => {
       if (run !== app.run) await run.heed(stage.needs);
-      view.number = view.counts && (view.asks || run.shown.updates > 0 || run.shown.estimates.length > 0);
+      view.number = view.hasCount(run.shown);
       stage.draw(run, motion);
       for (const layer of element.querySelectorAll('canvas')) canvas.drawImage(layer, box.x, top, box.width, height);
       if (stage.scene) drawLegend(canvas, stage.scene, box);
