@@ -8,12 +8,13 @@ import { whatIfRequests } from './tools/workbench/what-if/requests.js';
 
 /**
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'forecast' | 'readEdgeList' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'isConfiguration' | 'advisable' | 'advise' | 'bear' | 'hear'>}
+ * @returns {Pick<WorkerApi, 'forecast' | 'readEdgeList' | 'cells' | 'experiment' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'isConfiguration' | 'advisable' | 'advise' | 'bear' | 'hear'>}
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
   readEdgeList: (text, name) => glue().readEdgeList(text, name),
   cells: (setup, axes) => glue().cells(setup, axes),
+  experiment: (setup, axes) => glue().experiment(setup, axes),
   trials: (setup, until, first, count) => glue().trials(setup, until, first, count),
   summaries: (columns) => columns.map((values) => glue().summary(values)),
   expected: (setup, until, metric) => glue().expected(setup, until, metric),

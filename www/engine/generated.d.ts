@@ -1822,6 +1822,15 @@ export type Period = { since: number, until: number, state: Truth, };
 /** The part of a run that a [`Caption`] describes. */
 export type Phase = "opening" | "spreading" | "neighbors";
 
+/** The value of one setting in the classroom preset. */
+export type PresetRule = {
+  /** The setting's name. */
+  setting: string,
+  /** Whether the rule applies only in a full mesh. */
+  mesh_only: boolean,
+  /** Cluster sizes in ascending order, each with the value from that size on. `None` keeps the default. */
+  from_size: Array<[number, string | null]>, };
+
 /** A validation error, with the input field that it concerns. */
 export type Problem = {
   /** The field: `nodes`, `seed`, `protocol`, `topology`, a knob's name, `command` or `scenario`. */
@@ -1855,7 +1864,9 @@ export type ProtocolDetails = {
    */
   items: Array<string>,
   /** The rolling restart that the page offers, if any. */
-  rolling_restart: RollingRestart | null, };
+  rolling_restart: RollingRestart | null,
+  /** The settings of the classroom preset that depend on the cluster's size or shape. */
+  classroom: Array<PresetRule>, };
 
 /** The description of a protocol. */
 export type ProtocolEntry = {

@@ -269,6 +269,8 @@ export interface Glue extends ClusterGlue {
   check(setup: Setup): Problem[];
   forecast(setup: Setup): Forecast;
   cells(setup: Setup, axes: { name: string; values: string }[]): Cell[];
+  /** Like `cells`, but adapts the commands to each size, and fills unset settings from the classroom preset. */
+  experiment(setup: Setup, axes: { name: string; values: string }[]): Cell[];
   /** A row per seed: every metric, NaN where it has no meaning, then 1 if the run waited in vain. */
   trials(setup: Setup, until: string, first: number, count: number): Float64Array<ArrayBuffer>;
   /** Null if no value is a number. */
@@ -351,6 +353,8 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   forecast(setup: Setup): Forecast;
   /** See `Glue`: the lab's part. */
   cells(setup: Setup, axes: { name: string; values: string }[]): Cell[];
+  /** Like `cells`, but adapts the commands to each size, and fills unset settings from the classroom preset. */
+  experiment(setup: Setup, axes: { name: string; values: string }[]): Cell[];
   trials(setup: Setup, until: string, first: number, count: number): Float64Array<ArrayBuffer>;
   /** One for each list of values. */
   summaries(columns: Float64Array[]): (Summary | null)[];

@@ -6,6 +6,7 @@
  */
 import { settingsAt } from '../engine/acts.js';
 import { isSameValue } from '../engine/amount.js';
+import { presetRulesOf } from '../engine/classroom.js';
 import { withoutNames } from '../engine/node-names.js';
 import { isLocked as isLockedByLink } from './allowed.js';
 import { presetOf } from './opening.js';
@@ -101,6 +102,29 @@ function changesOf(setup, knobs, isLocked) {
     if (name === 'clock' && setup.changed) return false;
     return differs(baseline, name, value);
   });
+}
+
+/**
+ * Returns the settings to pass to the engine's `experiment`, so that it gives this setup's settings at this size.
+ * @param {Setup} setup
+ * @param {readonly Knob[]} knobs
+ * @param {(name: string) => boolean} [isLocked]
+ * @returns {Values}
+ */
+export function explicitSettingsOf(setup, knobs, isLocked = isLockedByLink) {
+  const defaults = defaultsOf(knobs);
+  const declared = declaredPresetOf(knobs);
+  const presetNames = [...Object.keys(declared), ...presetRulesOf(setup.protocol).map((rule) => rule.setting)];
+  // A lock counts as a change, but a default needs no mention unless a preset would replace it.
+  const changes = filtered(
+    changesOf(setup, knobs, isLocked),
+    (name, value) => presetNames.includes(name) || differs(defaults, name, value),
+  );
+  const preset = presetOf(setup);
+  // The engine keeps timers for an experiment that sets a latency.
+  if ('latency' in changes || setup.commands.some((command) => /\sset\s+latency\b/.test(command))) delete preset.clock;
+  const filled = { ...defaults, ...declared, ...preset };
+  return filtered({ ...defaults, ...setup.knobs }, (name, value) => name in changes || differs(filled, name, value));
 }
 
 /**
