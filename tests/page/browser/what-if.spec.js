@@ -203,7 +203,7 @@ test('by keyboard: the offered fault, a prediction, the results, Side by side an
   await pressByKeyboard(actions.revealResults[0]);
   const sooner = say.result(
     say.change('timeout 25 s', '60 s'),
-    [say.inNumbers(say.measures['detection-time'].less, ANY, ANY)],
+    [say.measures['detection-time'].less],
     [say.measures['believed-dead'].more],
   );
   await expect(caption(page)).toHaveText(patternOf(sooner));

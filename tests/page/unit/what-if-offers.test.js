@@ -27,9 +27,7 @@ async function measured({ before, after }, name) {
 const changeOf = (scenario, name, value) =>
   requests.prepareChange(glue.parse_scenario(`gossip 5\n${scenario.replaceAll('; ', '\n')}\n`), name, value);
 const accepted = ({ before, after }, name) => requests.acceptOffer(before, after, name, 0);
-/** Returns the caption without its numbers. */
-const captionFor = (measurement) =>
-  captionOf('x', findingsOf(measurement), suggestionOf(measurement)?.missing).replace(/ \(.* instead of .*?\)/, '');
+const captionFor = (measurement) => captionOf('x', findingsOf(measurement), suggestionOf(measurement)?.missing);
 
 test('a partition is not called a crash', async () => {
   const change = changeOf('protocol redis; nodes 6; at 2s partition 1 | 2-6', 'node-timeout', '5s');

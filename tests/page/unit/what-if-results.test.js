@@ -56,20 +56,17 @@ const HEARTBEAT = 'protocol heartbeat; nodes 4; set timeout 2s; at 5s kill 3';
 const RUMOR = 'nodes 20; at 1s inject 1';
 
 test('a caption states the gain and the cost', async () => {
-  const { caption } = await answer('protocol heartbeat; nodes 4; set loss 30%; at 5s kill 3', 'timeout', '2s');
+  const scenario = 'protocol heartbeat; nodes 4; set loss 30%; at 5s kill 3';
+  const { caption, findings } = await answer(scenario, 'timeout', '2s');
+  assert.equal(caption, 'With timeout 2 s, the crash is detected sooner, but there are more false alarms.');
   // The figures are those of `gossip-lab what-if` in docs/what-if.md.
-  assert.equal(
-    caption,
-    'With timeout 2 s, the crash is detected sooner (typically 2.1 s instead of 5.1 s), but there are more false alarms.',
-  );
+  const { before, after } = pairOf(findings[0]);
+  assert.deepEqual([before, after], ['5.1\u00a0s', '2.1\u00a0s']);
 });
 
 test('a cost that cannot appear comes with its reason', async () => {
   const { caption } = await answer(HEARTBEAT, 'timeout', '5s');
-  assert.equal(
-    caption,
-    `With timeout 5 s, the crash is detected later (typically 5.1 s instead of 2.1 s). ${words.whatIf.whyZero['no-loss']}`,
-  );
+  assert.equal(caption, `With timeout 5 s, the crash is detected later. ${words.whatIf.whyZero['no-loss']}`);
 });
 
 test('a difference within the noise is about the same', async () => {
@@ -82,7 +79,7 @@ test('a spread that dies out sooner is no gain', async () => {
   assert.equal(findings.find(({ asked }) => asked.id === 'last-delivery').comparison.verdict, 'less');
   assert.match(
     caption,
-    /^With packet loss 90%, more nodes are missed \(typically \d+% instead of \d+%\)\. .* only because it dies out\.$/,
+    /^With packet loss 90%, more nodes are missed\. The spread ends sooner only because it dies out\.$/,
   );
   assert.equal(mainFindings(findings)[0].asked.id, 'missed');
   assert.ok(mainFindings(findings).every(({ asked }) => asked.id !== 'last-delivery'));
@@ -94,6 +91,49 @@ test('a faster spread is a gain if most runs still reach everyone', async () => 
   assert.ok(findings.find(({ asked }) => asked.id === 'missed').after.some(({ value }) => value > 0));
   assert.ok(caption.includes(words.whatIf.measures['last-delivery'].less), caption);
   assert.doesNotMatch(caption, /dies out/);
+});
+
+const OPENING = 'nodes 4; set stop sends; set k 7; set latency 700ms..900ms';
+
+test('spreads that died out support no claim about time', async () => {
+  const { caption, findings } = await answer(`${OPENING}; set loss 50%; at 1s inject 1`, 'loss', '80%');
+  assert.equal(findings.find(({ asked }) => asked.id === 'last-delivery').comparison.verdict, 'same');
+  assert.equal(caption, 'With packet loss 80%, more nodes are missed.');
+  const cured = await answer(`${OPENING}; set loss 90%; at 1s inject 1`, 'loss', '60%');
+  assert.doesNotMatch(cured.caption, /spread|delivery/);
+  for (const shown of [findings, cured.findings].map(mainFindings)) {
+    assert.ok(shown.every(({ asked }) => asked.id !== 'last-delivery'));
+  }
+});
+
+test('the caption says when the run on stage went the other way', async () => {
+  const scenario = 'nodes 50; set stop sends; set k 10; set clock rounds; at 0.5s inject 1';
+  const { caption, findings } = await answer(scenario, 'loss', '50%');
+  assert.equal(findings.find(({ asked }) => asked.id === 'missed').after[0].value, 0);
+  assert.match(caption, /more nodes are missed.*\. In this run, though, no node is missed\.$/);
+  const captionAfter = (own) =>
+    captionOf('x', [
+      madeUp(
+        'spread-time',
+        'seconds',
+        [[20, 5]],
+        [
+          [1, own],
+          [19, 2],
+        ],
+      ),
+    ]);
+  const claim = 'With x, the update reaches everyone sooner.';
+  assert.equal(captionAfter(4), claim);
+  assert.equal(captionAfter(5), `${claim} In this run, though, the last node hears at about the same time.`);
+  assert.equal(captionAfter(6), `${claim} In this run, though, the update reaches everyone later.`);
+  assert.equal(captionAfter('never'), `${claim} In this run, though, the update never reaches everyone.`);
+});
+
+test('the first view shows a node that is missed with both values', async () => {
+  const exercise = 'at 0s inject 1; at 12s kill 3; at 13s inject 1; at 33s restart 3';
+  const { findings } = await answer(`${OPENING}; ${exercise}`, 'fanout', '2');
+  assert.equal(pairOf(mainFindings(findings).find(({ asked }) => asked.id === 'missed')).after, '25%');
 });
 
 test('medians that are far apart are not called about the same, and a median of zero hides nothing', () => {
@@ -141,12 +181,13 @@ test('runs that never finish are counted, even where the medians are equal or fa
 test('the first view has the main gain, and every measure that got worse', () => {
   const shownFor = (...afters) => {
     const ids = ['missed', 'last-delivery', 'messages', 'bytes'];
-    const findings = afters.map((value, i) => madeUp(ids[i], 'per-second', [[20, 5]], [[20, value]]));
+    const befores = [0, 5, 5, 5];
+    const findings = afters.map((value, i) => madeUp(ids[i], 'per-second', [[20, befores[i]]], [[20, value]]));
     return mainFindings(findings).map(({ asked }) => asked.id);
   };
-  assert.deepEqual(shownFor(5, 2, 9, 5), ['last-delivery', 'messages']);
+  assert.deepEqual(shownFor(0, 2, 9, 5), ['last-delivery', 'messages']);
   assert.deepEqual(shownFor(9, 9, 2, 9), ['messages', 'missed', 'last-delivery', 'bytes']);
-  assert.deepEqual(shownFor(5, 5, 5, 5), ['last-delivery', 'messages']);
+  assert.deepEqual(shownFor(0, 5, 5, 5), ['last-delivery', 'messages']);
 });
 
 test('another size also gives the load per node, which is constant in SWIM and linear with heartbeats', async () => {
@@ -250,7 +291,7 @@ test('the panel never shows two equal figures for a difference that the caption 
 test('heavy loss does not read as faster detection', async () => {
   const { caption } = await answer('protocol heartbeat; nodes 4; set timeout 2s; at 20s kill 3', 'loss', '90%');
   assert.equal(
-    caption.replace(/ \(.*\)/, ''),
+    caption,
     `With packet loss 90%, live nodes are believed dead more often. ${words.whatIf.onlySeemsFaster}`,
   );
 });

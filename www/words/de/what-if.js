@@ -206,7 +206,6 @@ export const whatIf = {
         `${runs} von ${all} Läufen ${runs === 1 ? 'erholt' : 'erholen'} sich nicht binnen ${time}`,
     },
   },
-  inNumbers: (claim, now, before) => `${claim} (typisch ${now} statt ${before})`,
   insteadOf: (clause, before) => `${clause} (vorher ${before})`,
   unfinished: (now, before) => `${capitalized(now)}.${before && ` Vorher: ${capitalized(before)}.`}`,
   cannotShow: {

@@ -31,7 +31,10 @@ export const whatIfActions = {
   heal: ['Heal', 'end the partition'],
 };
 
-/** By the engine's ids: a title, and the caption's clause for each verdict. `rare` is for two medians of zero. */
+/**
+ * By the engine's ids: a title, and the caption's clause for each verdict. `rare` is for two medians of zero, and `zero`
+ * for one run.
+ */
 const measures = {
   'spread-time': {
     label: 'Time from write to last node',
@@ -55,6 +58,7 @@ const measures = {
     more: 'more nodes are missed',
     same: 'about the same share of nodes is missed',
     rare: 'most runs miss no node',
+    zero: 'no node is missed',
   },
   'estimate-time': {
     label: 'Time until estimates are within 1%',
@@ -84,6 +88,7 @@ const measures = {
     more: 'there are more false alarms',
     same: 'false alarms stay about the same',
     rare: 'most runs have no false alarm',
+    zero: 'there is no false alarm',
   },
   'believed-dead': {
     label: 'Time that live nodes are believed dead',
@@ -91,6 +96,7 @@ const measures = {
     more: 'live nodes are believed dead more often',
     same: 'live nodes are believed dead about as often',
     rare: 'most runs have no false alarm',
+    zero: 'there is no false alarm',
   },
   'false-deaths': {
     label: 'Running nodes marked dead',
@@ -98,6 +104,7 @@ const measures = {
     more: 'more running nodes are marked dead',
     same: 'about as many running nodes are marked dead',
     rare: 'most runs mark no running node dead',
+    zero: 'none is marked dead',
   },
   'lost-writes': {
     label: 'Writes lost',
@@ -105,6 +112,7 @@ const measures = {
     more: 'more writes are lost',
     same: 'as many writes are lost',
     rare: 'both rules typically keep every write',
+    zero: 'no write is lost',
   },
   'outage-time': {
     label: 'Time to restore service',
@@ -125,6 +133,7 @@ const measures = {
     less: 'fewer reads are stale',
     more: 'more reads are stale',
     same: 'stale reads stay about the same',
+    zero: 'no read is stale',
   },
   'out-of-date-time': {
     label: 'Time until the replicas agree',
@@ -139,6 +148,7 @@ const measures = {
     less: 'fewer requests fail',
     more: 'more requests fail',
     same: 'failed requests stay about the same',
+    zero: 'no request fails',
   },
   'request-latency': {
     label: 'Request latency',
@@ -246,8 +256,7 @@ export const whatIf = {
   result: (/** @type {string} */ setting, /** @type {string[]} */ claims, /** @type {string[]} */ opposed) =>
     `With ${setting}, ${list(claims)}${opposed.length > 0 ? `, but ${list(opposed)}` : ''}.`,
   runs: { finish: outcomes('finish', 'finishes'), recover: outcomes('recover', 'recovers') },
-  /** @type {(claim: string, now: string, before: string) => string} */
-  inNumbers: (claim, now, before) => `${claim} (typically ${now} instead of ${before})`,
+  inThisRun: (/** @type {string} */ clause) => `In this run, though, ${clause}.`,
   insteadOf: (/** @type {string} */ clause, /** @type {number} */ before) => `${clause} (was ${before})`,
   /** `before` is '' if no setting has changed. */
   unfinished: (/** @type {string} */ now, /** @type {string} */ before) =>

@@ -213,7 +213,6 @@ export const whatIf = {
         `${runs} de ${all} ejecuciones no se ${runs === 1 ? 'recupera' : 'recuperan'} en ${time}`,
     },
   },
-  inNumbers: (claim, now, before) => `${claim} (típicamente ${now} en vez de ${before})`,
   insteadOf: (clause, before) => `${clause} (antes ${before})`,
   unfinished: (now, before) => `${capitalized(now)}.${before && ` Antes: ${before}.`}`,
   cannotShow: {

@@ -148,8 +148,7 @@ export class Panel {
     const progress = html`<progress max=${seeds} value=${seedsDone} aria-label=${median}></progress>`;
     const symbols = html`<p class="symbols"><span class="ring" aria-hidden="true">${say.thisRun}</span>
       <span class=${seeds > 1 ? 'median' : ''}>${basis}</span></p>`;
-    const canReveal = this.#app.gate.can('revealResults');
-    const brief = canReveal ? this.#button('revealResults', 'primary') : html`<p class="basis">${basis}</p>`;
+    const brief = html`<p class="basis">${basis}</p>${this.#button('revealResults', 'primary')}`;
     // The search has nothing to do with a change, so it makes way for the results of one.
     const offersSearch = showsDetails || !previous || this.#selected === 'findFailure';
     const notes = [

@@ -14,7 +14,7 @@ const MAIN_MEASURES = 2;
 const isCompared = (finding) => finding.comparison !== undefined;
 
 /**
- * Nodes missed are measured whenever a spread could die out, but say little unless they have changed.
+ * Nodes missed are measured whenever a spread could die out, but are mostly zero.
  * @param {Finding[]} findings
  */
 const byImportance = (findings) => [
@@ -38,26 +38,42 @@ const withTotal = (shown, findings) => [
 ];
 
 /**
- * Returns the measures to show without regard to their results.
+ * Adds the nodes missed if a median is above zero, because the time alone would suggest that all nodes have heard.
+ * @param {Finding[]} shown
+ * @param {Finding[]} findings
+ * @param {('before' | 'after')[]} sides The sides whose medians are in view.
+ */
+function withMisses(shown, findings, sides) {
+  const missed = findings.find(({ asked }) => asked.id === 'missed');
+  const hasMisses = missed && sides.some((side) => missed.comparison?.[side].value);
+  return hasMisses && !shown.includes(missed) ? [...shown, missed] : shown;
+}
+
+/**
+ * Returns the measures to show without regard to the changed run's results.
  * @param {Finding[]} findings
  */
 const usualFindings = (findings) =>
-  isAboutScale(findings) ? findings : byImportance(findings).slice(0, MAIN_MEASURES);
+  isAboutScale(findings) ? findings : withMisses(byImportance(findings).slice(0, MAIN_MEASURES), findings, ['before']);
 
 /**
- * Returns the measures for the first view: the main gain, and everything that got worse. Others fill it up to two.
+ * Returns the measures for the first view: the main gain, everything that got worse, and any misses. Others fill it up
+ * to two.
  * @param {Finding[]} findings
  */
 export function mainFindings(findings) {
   if (isAboutScale(findings) || !findings.every(isCompared)) return usualFindings(findings);
   // Single runs have no verdicts, so any measure may be the one that got worse.
   if (findings[0]?.after.length === 1) return findings;
-  const withVerdict = (/** @type {string} */ verdict) => findings.filter((one) => one.comparison.verdict === verdict);
-  const isShown = (/** @type {Compared} */ one) => one.comparison.verdict === 'more' || !isSymptom(one, findings);
-  const gains = withVerdict('less').filter(isShown);
+  // A later detection is a cost whatever its cause.
+  const isLateDetection = (/** @type {Compared} */ one) =>
+    one.asked.id === 'detection-time' && one.comparison.verdict === 'more';
+  const shown = findings.filter((one) => isLateDetection(one) || !isSymptom(one, findings));
+  const withVerdict = (/** @type {string} */ verdict) => shown.filter((one) => one.comparison.verdict === verdict);
+  const gains = withVerdict('less');
   const needed = [...gains.slice(0, 1), ...withVerdict('more')];
-  const all = new Set([...needed, ...gains, ...byImportance(findings.filter(isShown))]);
-  return [...all].slice(0, Math.max(MAIN_MEASURES, needed.length));
+  const all = new Set([...needed, ...gains, ...byImportance(shown)]);
+  return withMisses([...all].slice(0, Math.max(MAIN_MEASURES, needed.length)), findings, ['before', 'after']);
 }
 
 /**

@@ -4,6 +4,7 @@ import { roundOf } from '../../../engine/rounds.js';
 import { bytes, count, decimal, percent, words } from '../../../words/words.js';
 import { readable } from '../values.js';
 import { valueLabel } from './controls.js';
+import { contraryVerdict, restsOnDeadSpreads } from './exceptions.js';
 import { SPREAD_TIMES } from './measurement.js';
 
 /** @import { Field } from '../settings.js' */
@@ -346,21 +347,19 @@ function claimOf(finding) {
 }
 
 /**
- * Whether a shorter time is only a symptom of failure, and so no gain: a spread ends sooner because it dies out in most
- * runs, or a bad network has had the node declared dead before its crash.
+ * Whether a verdict about time is only a symptom of failure, and so must not be claimed: spreads have died out, or a bad
+ * network has had the node declared dead before its crash.
  * @param {Compared} finding
  * @param {Compared[]} findings
  */
-export function isSymptom({ asked, comparison }, findings) {
+export function isSymptom(finding, findings) {
+  const { asked, comparison } = finding;
   const [missed, believedDead] = ['missed', 'believed-dead'].map((id) => findings.find((one) => one.asked.id === id));
   if (asked.id === 'detection-time' && asked.role === 'cost') {
     const verdicts = [comparison.verdict, believedDead?.comparison.verdict];
     return verdicts.includes('less') && verdicts.includes('more');
   }
-  if (asked.id !== 'last-delivery' || comparison.verdict !== 'less' || !missed) return false;
-  const total = (/** @type {Measured[]} */ results) => results.reduce((sum, { value }) => sum + (value ?? 0), 0);
-  const incomplete = missed.after.filter(({ value }) => value).length;
-  return incomplete > missed.after.length / 2 && total(missed.after) > total(missed.before);
+  return asked.id === 'last-delivery' && missed !== undefined && restsOnDeadSpreads(finding, missed);
 }
 
 /**
@@ -375,7 +374,7 @@ export const isSameTotal = ({ asked, comparison }) =>
   comparison.before.value === comparison.after.value;
 
 /**
- * Returns the caption for a change: every difference, and at least two measures.
+ * Returns the caption for a change: every difference, and at least two measures. The panel has the figures.
  * @param {string} setting
  * @param {Compared[]} findings
  * @param {'gain' | 'cost' | 'effect' | null} [missing] What only another experiment would show.
@@ -401,20 +400,15 @@ export function captionOf(setting, findings, missing = null) {
   const told = findings.filter((finding) => !isSymptom(finding, findings) && !(findings[2] && isAside(finding)));
   const all = told.filter((finding) => !isExplained(finding)).flatMap(claimOf);
   const news = all.filter(({ isNews }) => isNews);
-  const wanted = told.slice(0, 2).some(isExplained) ? 1 : 2;
+  const exception = told.map((finding) => thisRunText(finding, findings)).find(Boolean);
+  const wanted = exception || told.slice(0, 2).some(isExplained) ? 1 : 2;
   const claims = [...news, ...all.filter(({ isNews }) => !isNews)].slice(0, Math.max(wanted, news.length));
   // A reason would dangle if the caption left out the claim that it is about.
   const isMentioned = claims.length === 0 || claims.some(({ id }) => id === told[0].asked.id);
   const reasons = told.slice(0, 2).filter((finding, index) => (index === 0 && isMentioned) || isExplained(finding));
   const lead = claims.find(({ direction }) => direction !== 0)?.direction ?? 0;
-  // Only the main gain, or else the main cost, has its numbers in the caption.
-  const main = claims.find(({ direction }) => direction < 0) ?? claims.find(({ direction }) => direction > 0);
-  const mainFinding = findings.find(({ asked }) => asked.id === main?.id);
-  const pair = mainFinding && decisiveFigures(mainFinding) && pairOf(mainFinding);
   const texts = (/** @type {boolean} */ isOpposed) =>
-    claims
-      .filter(({ direction }) => direction * lead < 0 === isOpposed)
-      .map((claim) => (claim === main && pair ? say.inNumbers(claim.text, pair.after, pair.before) : claim.text));
+    claims.filter(({ direction }) => direction * lead < 0 === isOpposed).map(({ text }) => text);
   const empty = told.every(isExplained) ? say.replaying(setting) : say.noResult(setting);
   const sentence = claims.length > 0 ? say.result(setting, texts(false), texts(true)) : empty;
   // The panel shows these shorter times, so the caption says why they are no gain.
@@ -422,9 +416,26 @@ export function captionOf(setting, findings, missing = null) {
     .filter((finding) => finding.comparison.verdict === 'less' && isSymptom(finding, findings))
     .map(({ asked }) => (asked.id === 'detection-time' ? say.onlySeemsFaster : say.onlyDiesOut));
   const totals = findings.filter(isSameTotal).map(({ comparison }) => say.sameTotal(comparison.after.value ?? 0));
-  const remarks = [skippedText(first), ...caveats, ...symptoms, ...totals, ...reasons.map(reasonText)];
-  const why = [...new Set(remarks)].filter(Boolean);
-  return [sentence, ...why.slice(0, claims.length > 0 ? 1 : 2)].join(' ');
+  // The class has just watched the exception, so it takes the place of remarks that only add detail.
+  const details = exception ? [] : [...totals, ...reasons.map(reasonText)];
+  const why = [...new Set([skippedText(first), ...caveats, ...symptoms, ...details])].filter(Boolean);
+  return [sentence, exception, ...why.slice(0, claims.length > 0 ? 1 : 2)].filter(Boolean).join(' ');
+}
+
+/**
+ * Returns a sentence if the run on stage does not show the difference that the caption claims; otherwise ''.
+ * @param {Compared} finding
+ * @param {Compared[]} findings
+ */
+function thisRunText(finding, findings) {
+  const verdict = contraryVerdict(finding, findings);
+  const measure = measureWords(finding.asked);
+  if (!verdict || !('more' in measure)) return '';
+  const { kind, value } = finding.after[0];
+  const say = words.whatIf.inThisRun;
+  if (kind === 'never' && 'never' in measure) return say(measure.never);
+  if (kind === 'not-within' && 'never' in measure) return say(measure.notWithin(lengthText(finding.horizon)));
+  return say(value === 0 && 'zero' in measure ? measure.zero : measure[verdict]);
 }
 
 /**
