@@ -121,7 +121,7 @@ const SCREENS = {
   'images/code': (page) => openLesson(page, 'restart-node-3', (step) => step.show?.some(({ kind }) => kind === 'code')),
   async 'images/views'(page) {
     await openVerdict(page);
-    await page.locator('#tab-state').click();
+    await page.locator('#views-tab-state').click();
   },
   async 'images/why'(page) {
     await openVerdict(page);

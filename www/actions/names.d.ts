@@ -93,6 +93,7 @@ type ToolAction =
   | 'pickEdgeList'
   | 'speaker'
   | 'workbench'
+  | 'closeWorkbench'
   | 'whatIf'
   | 'closeWhatIf'
   | 'trySetting'

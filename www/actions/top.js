@@ -1,8 +1,7 @@
 /** The top line: the page's name, the title's place, the main tools, and the More menu. */
 import { byId } from '../ui/dom.js';
 import { SPEAK } from '../ui/language.js';
-import { isKeyEnabled } from '../ui/shortcuts.js';
-import { button, keepFocus, keySign, named, picture } from '../ui/ui.js';
+import { button, entry, keepFocus, named, picture } from '../ui/ui.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 
@@ -20,11 +19,12 @@ const LINE = ['lessons', 'presenter', 'share', 'workbench'];
 const PLAYBACK = ['replay', 'sameAsBefore', 'slower', 'faster'];
 /**
  * The groups under More, in order. An action that is in none of them comes after the tools.
- * @type {Readonly<Record<'run' | 'tools' | 'display', readonly ActionName[]>>}
+ * @type {Readonly<Record<'run' | 'experiments' | 'tools' | 'display', readonly ActionName[]>>}
  */
 const GROUPS = {
   run: ['redo', 'inject', 'antiEntropy', 'rollingRestart', 'addNode', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', ...PLAYBACK, 'goBack'],
-  tools: ['compare', 'lab', 'cluster', 'program', 'speaker', 'glossary', 'help'],
+  experiments: ['whatIf', 'compare', 'lab', 'findFailure'],
+  tools: ['cluster', 'program', 'speaker', 'glossary', 'help'],
   display: ['theme', 'larger', 'smaller', 'shortcuts'],
 };
 const LANGUAGES = /** @type {ActionName[]} */ (Object.keys(SPEAK));
@@ -53,11 +53,13 @@ export class Top {
     const unlisted = app.gate.names.filter((name) => !LISTED.has(name));
     const at = (/** @type {string} */ place, /** @type {readonly ActionName[]} */ list) =>
       list.filter((name) => app.gate.placeOf(name) === place);
-    const entries = (/** @type {readonly ActionName[]} */ list) => at('more', list).map((name) => this.#entry(name));
+    const entries = (/** @type {readonly ActionName[]} */ list) => at('more', list).map((name) => entry(app, name));
     const short = (/** @type {string} */ name) => (name === 'presenter' ? words.top.present : undefined);
     const wide = at('wide', [...LINE, ...unlisted]);
-    const tools = [...wide.map((name) => this.#entry(name, 'narrow')), ...entries([...GROUPS.tools, ...unlisted])];
-    const undo = at('top', ['undo']).map((name) => this.#entry(name, 'narrow'));
+    const tools = [...wide.map((name) => entry(app, name, 'narrow')), ...entries([...GROUPS.tools, ...unlisted])];
+    // What if also has a button in the bar, but belongs with the other experiments.
+    const whatIf = app.gate.actions.whatIf && app.gate.can('whatIf') ? [entry(app, 'whatIf')] : [];
+    const undo = at('top', ['undo']).map((name) => entry(app, name, 'narrow'));
     const languages = html`<div class="languages">${LANGUAGES.map((name) => button(app, name))}</div>`;
     render(
       html`<a class="name" href="?" aria-label=${words.top.title} @click=${this.#goHome}>
@@ -67,7 +69,8 @@ export class Top {
         ${wide.map((name) => button(app, name, { look: 'plain soft wide' }))}
         <button type="button" class="button plain soft" popovertarget="more">${words.top.more}</button>
         <div id="more" class="menu" popover @click=${CLOSE_FIRST}><div class="groups">
-          ${group('run', [...undo, ...entries(GROUPS.run)])}${group('tools', tools)}
+          ${group('run', [...undo, ...entries(GROUPS.run)])}
+          ${group('experiments', [...whatIf, ...entries(GROUPS.experiments)])}${group('tools', tools)}
           ${group('display', [...entries(GROUPS.display), languages])}</div></div>`,
       this.#host,
     );
@@ -89,18 +92,10 @@ export class Top {
     event.preventDefault();
     this.#app.notice.clear();
     this.#app.goHome();
+    // These come second, so that the run was saved with What if open, and Back returns to both.
+    this.#app.press('closeWorkbench');
+    this.#app.press('closeWhatIf');
   };
-
-  /**
-   * @param {ActionName} name
-   * @param {string} [look]
-   */
-  #entry(name, look = '') {
-    const { keys } = this.#app.gate.actions[name];
-    const [label] = named(this.#app, name);
-    const key = keys && isKeyEnabled(keys[0]) ? html`<kbd aria-hidden="true">${keySign(keys[0])}</kbd>` : nothing;
-    return button(this.#app, name, { look: `entry ${look}`, text: html`${label}${key}` });
-  }
 }
 
 /**

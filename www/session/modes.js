@@ -4,7 +4,7 @@ import { frameLoop } from '../ui/frame-loop.js';
 /**
  * `lesson` is on while a lesson narrates the run, and `exploring` while the user acts within it.
  * @typedef {'presenter' | 'embed' | 'dark' | 'workbench' | 'compare' | 'sorted' | 'events' | 'links'
- *   | 'lesson' | 'exploring' | 'what-if' | 'summary' | 'writing' | 'stepping' | 'real'} Mode
+ *   | 'lesson' | 'exploring' | 'what-if' | 'summary' | 'writing' | 'stepping' | 'real' | 'workbench-waits'} Mode
  */
 
 export class Modes {

@@ -48,6 +48,18 @@ export function button(app, name, { look = '', text, args = [], hidden = false, 
 }
 
 /**
+ * Returns an action's button as a line of a menu: its name, and its key.
+ * @param {App} app
+ * @param {import('../actions/names.js').ActionName} name
+ * @param {string} [look]
+ */
+export function entry(app, name, look = '') {
+  const { keys } = app.gate.actions[name];
+  const key = keys && isKeyEnabled(keys[0]) ? html`<kbd aria-hidden="true">${keySign(keys[0])}</kbd>` : nothing;
+  return button(app, name, { look: `entry ${look}`, text: html`${named(app, name)[0]}${key}` });
+}
+
+/**
  * A button's label that is as wide as the widest of `labels`, so that a change of label moves nothing.
  * @param {string} label
  * @param {readonly string[]} labels

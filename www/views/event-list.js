@@ -11,6 +11,9 @@ export function eventList({ journal, run }, limit = 7) {
   const events = milestonesOf(journal, run.acts, run.shown).slice(-limit);
   if (events.length === 0) return html`<p class="event-list empty">${words.eventList.empty}</p>`;
   const timeOf = (/** @type {number} */ at) => `${decimal(at / 1e6, 1, 1)}\u00a0s`;
-  const items = events.map(({ at, mark, text }) => html`<li data-mark=${mark}><b>${timeOf(at)}</b> ${text}</li>`);
+  const items = events.map(
+    ({ at, mark, text }, index) =>
+      html`<li data-mark=${mark} style="--age: ${events.length - index}"><b>${timeOf(at)}</b> ${text}</li>`,
+  );
   return html`<ol class="event-list" aria-label=${words.eventList.title}>${items}</ol>`;
 }

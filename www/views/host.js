@@ -14,6 +14,9 @@ import { FONT } from './text.js';
 const MIN_RELOAD_MS = 80;
 /** After a load, a view waits this many times as long as the load took, which leaves the engine to the run. */
 const RELOAD_BACKOFF = 4;
+/** A drawing shrinks to no less than this share of its size, and its text to no less than this font size. */
+const MIN_SHRINK = 0.75;
+const MIN_FONT_PX = 16;
 
 /** One view: its element, and the data that was last loaded for it. */
 class Panel {
@@ -111,10 +114,9 @@ class Panel {
       render(html`<p class="hint">${translated(refusal)}</p>`, element);
       return;
     }
-    const scale = Number.parseFloat(getComputedStyle(element).fontSize) / FONT;
-    const [width, height] = [element.clientWidth, element.clientHeight - 2].map((side) => Math.floor(side / scale));
-    const canvas = { ...shared, width, height, scale, clock: isLive ? source.run.clock : loaded.clock };
-    const drawing = kind.draw(data, spec, canvas);
+    const clock = isLive ? source.run.clock : loaded.clock;
+    const { canvas, drawing } = this.#fit({ ...shared, clock }, (sized) => kind.draw(data, spec, sized));
+    const { width, height } = canvas;
     const scrolls = (drawing.height ?? 0) > height + 1;
     element.classList.toggle('scrolls', scrolls);
     if (scrolls) element.tabIndex = 0;
@@ -129,6 +131,26 @@ class Panel {
     this.#revealed = revealed;
     if (drawing.reveal !== undefined) element.scrollTop = (drawing.reveal - height) * this.#scale;
     this.#pin();
+  }
+
+  /**
+   * Draws at the element's font size, or smaller if the drawing would rather shrink than scroll.
+   * @param {Omit<Canvas, 'width' | 'height' | 'scale'>} base
+   * @param {(canvas: Canvas) => ReturnType<ViewKind['draw']>} draw
+   */
+  #fit(base, draw) {
+    const { element } = this;
+    const drawAt = (/** @type {number} */ font) => {
+      const scale = font / FONT;
+      const [width, height] = [element.clientWidth, element.clientHeight - 2].map((side) => Math.floor(side / scale));
+      const canvas = { ...base, width, height, scale };
+      return { canvas, drawing: draw(canvas) };
+    };
+    const font = Number.parseFloat(getComputedStyle(element).fontSize);
+    const full = drawAt(font);
+    const share = full.canvas.height / (full.drawing.height ?? 0);
+    if (!full.drawing.shrinks || share >= 1) return full;
+    return drawAt(Math.max(MIN_FONT_PX, font * Math.max(MIN_SHRINK, share)));
   }
 }
 

@@ -198,6 +198,8 @@ export interface Drawing {
   height?: number;
   /** A view that scrolls keeps this y in sight whenever it changes. A group of class `pinned` does not scroll. */
   reveal?: number;
+  /** Whether the host may draw it smaller, so that it need not scroll. */
+  shrinks?: boolean;
   /** Whether the body contains controls. */
   interactive?: boolean;
 }

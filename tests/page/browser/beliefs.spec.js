@@ -24,7 +24,7 @@ test('a crash is found out by all, the matrix says each cell, and the stage show
   await stand(page, 28, TEN);
   await expect(status(page)).toContainText(words.status.found(1, 1));
   await expect(node(page, 3)).toHaveText(/down.*marked dead by 9/);
-  await press(page, words.workbench.beliefs);
+  await page.getByRole('tab', { name: words.workbench.beliefs, exact: true }).click();
   await expect(page.getByRole('table', { name: 'Crashes' }).getByRole('row').nth(1)).toHaveText(/^node 35.00 s[\d.]+ s[\d.]+ s[\d.]+ s$/);
   await page.getByRole('application', { name: words.matrix.name }).focus();
   for (const axis of ['rows', 'columns']) await expect(page.locator(`.matrix-${axis}`)).toHaveText('12345678910');
@@ -48,16 +48,15 @@ test('a frozen node is wrongly suspected, and everybody sees who began', async (
   await stand(page, 34, TEN);
   await expect(status(page)).toContainText(words.status.suspected(1));
   await expect(node(page, 7)).toHaveText(/paused.*suspected by \d/);
-  await press(page, words.workbench.beliefs);
+  await page.getByRole('tab', { name: words.workbench.beliefs, exact: true }).click();
   await expect(page.getByRole('table', { name: 'Suspected nodes' }).getByRole('row').nth(1)).toHaveText(/^node 7paused\d+0by \d+, 3/);
-  await press(page, words.workbench.back);
-  await press(page, words.log.title);
+  await page.getByRole('tab', { name: words.log.title, exact: true }).click();
   await expect(side(page)).toContainText(/suspects node 7 \(local decision\), the first to do so this time/);
 });
 
 test('a large cluster is a sample, and says so', async ({ page }) => {
   await stand(page, 12, 'protocol swim\nnodes 3000\nseed 3\nset zones 3\nat 2s kill 3,1500');
-  await press(page, words.workbench.beliefs);
+  await page.getByRole('tab', { name: words.workbench.beliefs, exact: true }).click();
   await expect(side(page)).toContainText(words.matrix.aboutNodes(60, 3000));
 });
 

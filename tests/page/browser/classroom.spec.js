@@ -224,7 +224,7 @@ test('menus and settings work without popovers and Map.groupBy, as in Safari 16.
   await expect(page.getByRole('dialog', { name: 'Node 3' })).toBeHidden();
   await page.keyboard.press('s');
   await press(page, words.workbench.allSettings);
-  await expect(page.locator('#side fieldset').first()).toBeVisible();
+  await expect(page.locator('#side summary').first()).toBeVisible();
 });
 
 test('a lesson plays in a sandboxed frame, which has no storage and no origin', async ({ page, baseURL }) => {

@@ -68,6 +68,7 @@ test('the protocol, the size and the topology can differ', async ({ page }) => {
 test('another system skips a lookup, and says so', async ({ page }) => {
   await openRun(page, 'protocol consul\nnodes 6\nat 0s ask 5 1');
   await page.keyboard.press('v');
+  await page.getByLabel(words.compare.right).selectOption('rumor');
   await press(page, words.compare.both);
   await expect(right(page)).toBeVisible();
   await expect(page.locator('#notice')).toContainText(words.compare.skipped('ask 5 1', 0));

@@ -27,16 +27,18 @@ test('every released name in ?hide= hides its part', async ({ page }) => {
     actions: '.deck .main',
     caption: '#sentence',
     clock: '.timeline .now',
-    cost: '[data-sheet=costs]',
     display: '[data-action=presenter]',
-    legend: '[data-sheet=colors]',
     measures: '.details',
     settings: '#side',
   };
   await openRun(page, 'nodes 4');
   await page.keyboard.press('s');
   for (const selector of Object.values(parts)) await expect(page.locator(selector)).toBeVisible();
-  await openRun(page, 'nodes 4', `?hide=${Object.keys(parts)}`);
+  const tabs = page.locator('#details-tab-costs, #details-tab-colors, #details-tab-actions');
+  await expect(tabs).toHaveCount(3);
+  await openRun(page, 'nodes 4', `?hide=${Object.keys(parts)},cost,legend`);
+  await expect(page.locator('#details-tab-events')).toBeAttached();
+  await expect(tabs).toHaveCount(0);
   for (const selector of Object.values(parts)) await expect(page.locator(selector)).toHaveCSS('display', 'none');
 });
 

@@ -29,13 +29,13 @@ test('a smaller run can open while the workbench reads a node that it lacks', as
 
 test('the nodes of the Topology view never move when a link is added', async ({ page }) => {
   const handle = (node) => page.getByRole('button', { name: new RegExp(`^Link node ${node}:`) });
-  const links = page.getByRole('tabpanel').locator('[data-edge]');
+  const links = page.locator('#views').locator('[data-edge]');
   await openRun(page, 'protocol rumor\nnodes 6\ntopology star');
   await page.keyboard.press('s');
   await page.getByRole('tab', { name: 'Topology', exact: true }).click();
   await expect(links).toHaveCount(5);
   await expect(handle(3)).toBeVisible();
-  await page.getByRole('tabpanel').evaluate((panel) => {
+  await page.locator('#views').evaluate((panel) => {
     window.positions = new Set();
     const record = () => {
       const { x, y, width, height } = panel.querySelector('[aria-label^="Link node 3:"]').getBoundingClientRect();

@@ -167,6 +167,7 @@ for (const key of ['Enter', 'Tab']) {
     await press(page, words.workbench.allSettings);
     // The main settings, which are being replaced, have the same field.
     await expect(page.getByRole('button', { name: words.workbench.mainSettings })).toBeVisible();
+    for (const group of ['Network', 'Cluster']) await page.locator('#side summary', { hasText: group }).click();
     await enter('loss', '30%');
     await expect(undo(page)).toHaveText('Undo: set loss 30%');
     await enter('nodes', '8');

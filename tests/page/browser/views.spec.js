@@ -4,7 +4,7 @@ import words from '../../../www/words/en.js';
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
 
 const tab = (page, name) => page.getByRole('tab', { name, exact: true });
-const panel = (page) => page.getByRole('tabpanel');
+const panel = (page) => page.locator('#views[role=tabpanel]');
 const links = (page) => panel(page).locator('[data-edge]');
 const handle = (page, node) => page.getByRole('button', { name: new RegExp(`^Link node ${node}:`) });
 
@@ -90,7 +90,7 @@ test('on a phone the settings and the events are bottom sheets', async ({ page }
   await press(page, 'Settings');
   await expect(page.getByLabel('Protocol', { exact: true })).toBeInViewport();
   await press(page, 'Close');
-  await press(page, 'Events');
+  await press(page, 'Details');
   await expect(page.getByRole('list', { name: 'Events' })).toContainText(/node 3/i);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });

@@ -150,7 +150,7 @@ test('in Present, Workbench opens the workbench, and a click or the remote leave
   }
   for (const leave of [() => back.click(), pressByRemote]) {
     await press(page, words.actions.workbench[0]);
-    await page.locator('#tab-state').click();
+    await page.locator('#views-tab-state').click();
     await expect(page.locator('#stage')).toBeHidden();
     await expect(back).toHaveCount(0);
     await page.keyboard.press('p');

@@ -5,6 +5,7 @@ import { ANY, patternOf } from './text.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const field = (page, name) => page.getByLabel(name, { exact: true });
+const openTab = (page, name) => page.getByRole('tab', { name, exact: true }).click({ delay: 120 });
 const line = (page) => page.getByRole('slider', { name: 'Timeline', exact: true });
 const now = async (page) => Number(await line(page).getAttribute('aria-valuenow'));
 
@@ -78,7 +79,7 @@ test('a hand on the line goes to any moment that was seen; acting in the past ke
 
 test('a line of the log that is pressed while the run plays is the line that acts', async ({ page }) => {
   await open(page);
-  await press(page, words.log.title);
+  await openTab(page, words.log.title);
   const lines = page.getByRole('listitem').getByRole('button');
   await expect.poll(() => lines.count()).toBeGreaterThan(5);
   await lines.nth(3).hover();
@@ -105,12 +106,11 @@ test('a node is looked at from the inside, and loses its disk at one press while
 test('every sheet unfolds, nothing keeps anybody out, and it is remembered that it was open', async ({ page }) => {
   await open(page, 'gossip 2\nprotocol swim\nnodes 30\nset zones 3\nat 1s kill 3\n');
   const side = page.getByRole('complementary', { name: 'Details' });
-  for (const [name, holds] of [[words.workbench.colors, 'Color'], [words.workbench.allActions, words.actions.killTenth[0]], ['Statistics', words.costs.each.falseSuspicions[0]], ['Belief matrix', words.beliefSheet.found]]) {
-    await press(page, name);
-    await expect(side).toContainText(holds);
-    await press(page, words.workbench.back);
+  for (const [name, holds] of [[words.workbench.colors, 'Color'], [words.workbench.actions, words.actions.killTenth[0]], [words.workbench.statistics, words.costs.each.falseSuspicions[0]], [words.workbench.beliefs, words.beliefSheet.found]]) {
+    await openTab(page, name);
+    await expect(side.getByRole('tabpanel', { name })).toContainText(holds);
   }
   await expectAccessible(page);
   await page.reload();
-  await expect(side.getByRole('heading', { name: 'Events' })).toBeVisible();
+  await expect(side.getByRole('tab', { name: 'Events', selected: true })).toBeVisible();
 });

@@ -1,4 +1,6 @@
 /** The open question: its progress, its answer, and the bar from which to choose another belief. */
+import { firstLiving, isUp } from '../../engine/frame.js';
+import { closeButton } from '../../ui/dialog.js';
 import { byId, el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { chartView } from '../../views/chart.js';
@@ -73,6 +75,8 @@ export class Inquiry {
     if (!this.#open) [this.#wasPlaying, this.#opener] = [run.playing, document.activeElement];
     this.#app.session.pause();
     await run.seek(Math.max(run.goal, run.frame.now));
+    const observer = about ? 0 : await this.#observerOf(node);
+    if (observer) [node, about] = [observer, { node }];
     const claims = await client.ask('claims', node);
     if (claims.length === 0) {
       this.#app.session.setPlaying(this.#wasPlaying);
@@ -89,6 +93,22 @@ export class Inquiry {
       this.close();
       throw error;
     });
+  }
+
+  /**
+   * Returns the node whose belief explains a dead node: the first to reach a verdict on it. Returns 0 if the node is
+   * up, or has no verdict yet but something of its own to explain.
+   * @param {number} node
+   */
+  async #observerOf(node) {
+    const { run, client } = this.#app;
+    const { frame } = run;
+    if (!frame.believes || isUp(frame, node - 1)) return 0;
+    const { cases } = await client.ask('detection');
+    const accusation = cases.find((one) => one.node === node && one.closed === null);
+    if (!accusation && (await client.ask('claims', node)).length > 0) return 0;
+    const first = accusation?.condemned_by || accusation?.accuser;
+    return first && isUp(frame, first - 1) ? first : firstLiving(frame);
   }
 
   /** @param {Open} open */
@@ -145,13 +165,12 @@ export class Inquiry {
     };
     this.#bar.hidden = false;
     render(
-      html`<label>${say.belief}
+      html`<h2>${words.card.why}</h2><label>${say.belief}
           <select @change=${choose}>
             ${claims.map((claim) => html`<option .selected=${claim === open.claim}>${claimText(claim)}</option>`)}
           </select></label>
         ${progress === null ? nothing : html`<progress aria-label=${say.replaying} value=${progress}></progress>`}
-        <button type="button" class="button small" @click=${() => this.close()}>
-          ${progress === null ? say.close : say.cancel}</button>`,
+        ${closeButton(() => this.close())}`,
       this.#bar,
     );
   }

@@ -45,7 +45,7 @@ export class Comparison {
    * @type {WeakMap<Gesture, import('../../engine/types.js').History>}
    */
   #otherHistories = new WeakMap();
-  #close = el('button', { type: 'button', className: 'button small versus-close' });
+  #close = el('button', { type: 'button', className: 'button close versus-close' });
 
   /** @param {App} app */
   constructor(app) {

@@ -1,6 +1,5 @@
 /** Two runs side by side, on one clock: the same seed and the same actions, one thing different. */
 import { readAct } from '../../engine/acts.js';
-import { el } from '../../ui/dom.js';
 import { words } from '../../words/words.js';
 import { Comparison } from './compare.js';
 import { futureAt } from './futures.js';
@@ -11,8 +10,6 @@ import { Versus } from './versus.js';
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const comparison = new Comparison(app);
-  const dialog = el('dialog', { id: 'versus', 'aria-labelledby': 'versus-title' });
-  document.body.append(dialog);
   /** @param {Setup} right @param {string[]} [skipped] The commands that the run on the right cannot take. */
   const begin = async (right, skipped = []) => {
     if (!(await comparison.begin(right))) return;
@@ -24,9 +21,10 @@ export default (app) => {
     comparison.end();
     await app.goBack();
   };
-  const versus = new Versus(dialog, {
+  const versus = new Versus({
     current: () => ({ setup: app.done, knobs: app.protocol.knobs, catalog: app.catalog }),
     check: (wanted) => app.client.ask('check', wanted),
+    rivals: (setup) => app.client.ask('protocolsFor', setup),
     navigation: app.currentNavigation,
     withValidCommands: (wanted) => app.client.ask('withValidCommands', wanted),
     begin: (right, skipped) => app.press('runBoth', right, skipped),
@@ -45,7 +43,7 @@ export default (app) => {
     },
     opened() {
       comparison.end();
-      dialog.close();
+      versus.close();
     },
     remember: () => ({ compare: comparison.saved }),
     recall: ({ compare }) => compare && comparison.resume(compare).catch(({ message }) => app.refuse(message)),

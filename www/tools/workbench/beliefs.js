@@ -22,13 +22,12 @@ export class BeliefSheet {
   /** @param {App} app */
   constructor(app) {
     this.#app = app;
-    this.element.append(this.#eyes);
     this.#matrix = new Matrix(this.element, {
       ask: (observers, subjects) => app.client.ask('beliefs', observers, subjects),
       choose: (node) => app.view.select(node),
       refresh: () => app.refresh(),
     });
-    this.element.append(this.#found);
+    this.element.append(this.#eyes, this.#found);
   }
 
   async update() {

@@ -94,18 +94,3 @@ export function fieldOf(field, change) {
     <label for="${idOf(field)}">${field.label}</label>${control(field, change)}
     <span class="error" id="${idOf(field)}-problem">${field.problem || field.note}</span></div>`;
 }
-
-/**
- * Every setting, by group.
- * @param {readonly Field[]} fields
- * @param {Change} change
- * @param {() => void} randomizeSeed
- */
-export function formOf(fields, change, randomizeSeed) {
-  const random = html`<button type="button" class="button small" ?disabled=${isLocked('seed')}
-    @click=${randomizeSeed}>${words.settings.dice}</button>`;
-  return [...Map.groupBy(fields, ({ group }) => group)].map(
-    ([group, members]) => html`<fieldset><legend>${group.charAt(0).toUpperCase() + group.slice(1)}</legend>
-      ${members.map((field) => [fieldOf(field, change), field.name === 'seed' ? random : nothing])}</fieldset>`,
-  );
-}

@@ -5,7 +5,7 @@ import { OnDemand } from '../../ui/on-demand.js';
 import { shownViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
 import { DEEDS, ownDeeds } from './deeds.js';
-import { isVisible, toggle, wasOpen } from './open.js';
+import { isVisible, show, toggle, wasOpen } from './open.js';
 import { Settings } from './settings.js';
 
 /** @import { App, Hooks } from '../../app.js' */
@@ -69,6 +69,7 @@ export default (app) => {
         on: isVisible,
         act: () => workbench.load().then(() => toggle(app)),
       },
+      closeWorkbench: { needs: 'nothing', act: () => show(app, false) },
       /** Looks inside the selected node, or at the followed message, which gets a caption even while this is closed. */
       inspect: {
         needs: 'picture',

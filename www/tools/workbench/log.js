@@ -72,7 +72,7 @@ export class Log {
       this.#held.until = 0;
       this.#app.refresh();
     };
-    return html`<h2>${say.title}</h2><div class="sieve">
+    return html`<div class="sieve">
       <select aria-label=${say.show} @change=${(/** @type {Event} */ { target }) => set({ kinds: /** @type {HTMLSelectElement} */ (target).value })}>
         ${Object.keys(FILTERS).map((name) => html`<option value=${name}>${say.filters[name]}</option>`)}</select>
       <input type="search" aria-label=${say.find} placeholder=${say.example} autocomplete="off" @input=${(/** @type {Event} */ { target }) => set({ words: /** @type {HTMLInputElement} */ (target).value })}></div>

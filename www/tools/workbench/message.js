@@ -32,7 +32,7 @@ export function messageSheet(app) {
     [say.size, message ? bytes(message.bytes) : '–'],
     [say.news, message ? (message.carries ? say.carried : say.notInIt) : '–'],
   ];
-  return html`<h2>${title}</h2><p aria-live="polite">${fate}.</p>
+  return html`<h3 class="subject">${title}</h3><p aria-live="polite">${fate}.</p>
     <dl class="facts">${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>
     <p class="group">${button(app, 'showState', { look: 'small', text: say.showContents })}
       ${button(app, 'letGo', { look: 'small' })}</p>`;

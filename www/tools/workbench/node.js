@@ -22,7 +22,7 @@ export function nodeSheet(app, { view, mind, last }) {
   const nameOf = (/** @type {string} */ name) => (app.setup.program ? name : translated(name));
   /** @type {Rows} A value that is no count may be the user's word. */
   const own = view.facts.map(([label, value]) => [nameOf(label), /^\d/.test(value) ? nameOf(value) : value]);
-  return html`<h2>${say.title(view.node, state)}</h2>${view.fault ? html`<p class="error">${view.fault}</p>` : nothing}
+  return html`<h3 class="subject">${say.title(view.node, state)}</h3>${view.fault ? html`<p class="error">${view.fault}</p>` : nothing}
     ${terms([...facts(view, mind, last), ...own])}
     <p class="group">${button(app, 'showState', { look: 'small', text: say.showState, args: [view.node] })}
       ${offered(view, app.protocol.deeds).map((deed) => button(app, 'deed', { look: 'small', text: deedName(deed), args: [deed, [view.node]] }))}

@@ -1,26 +1,54 @@
-/** Whether the workbench stands open: one click, and it is remembered. */
+/** Whether the workbench stands open: one click, and it is remembered. It takes turns with What if. */
 import { browserStorage } from '../../ui/storage.js';
+
+/** @import { App } from '../../app.js' */
 
 const KEY = 'gossip-workshop.workbench';
 
-/** @param {import('../../app.js').App} app */
+/** @param {App} app */
 export const isOpen = (app) => app.session.modes.has('workbench');
 
-/** Present hides the columns of an open workbench. @param {import('../../app.js').App} app */
-export const isVisible = (app) => isOpen(app) && !app.session.modes.has('presenter');
+/** Present and embeds hide the columns of an open workbench. @param {App} app */
+export const isVisible = (app) => isOpen(app) && !app.session.modes.has('presenter', 'embed');
 
-/** For a look inside it opens, but that is no wish for the next visit. @param {import('../../app.js').App} app @param {boolean} open */
-export function show(app, open) {
-  if (open && app.session.modes.has('presenter')) app.press('presenter');
-  if (open === isOpen(app)) return;
-  app.session.modes.set('workbench', open);
-  app.restyle();
+/**
+ * Returns whether the workbench is hidden only until What if closes.
+ * @param {App} app
+ */
+export const isWaiting = (app) => app.session.modes.has('workbench-waits');
+
+/**
+ * @param {App} app
+ * @param {'open' | 'waiting' | 'closed'} state
+ */
+function setState(app, state) {
+  const isChange = isOpen(app) !== (state === 'open');
+  app.session.modes.set('workbench', state === 'open');
+  app.session.modes.set('workbench-waits', state === 'waiting');
+  if (isChange) app.restyle();
 }
 
-/** @param {import('../../app.js').App} app */
+/** For a look inside it opens, but that is no wish for the next visit. @param {App} app @param {boolean} open */
+export function show(app, open) {
+  const { modes } = app.session;
+  if (open && modes.has('presenter')) app.press('presenter');
+  if (open && modes.has('what-if') && !modes.has('embed')) app.press('closeWhatIf', { keepsFailure: true });
+  setState(app, open ? 'open' : 'closed');
+}
+
+/**
+ * Hides an open workbench while What if has its room, and brings it back afterward.
+ * @param {App} app
+ * @param {boolean} isRoomTaken
+ */
+export function takeTurns(app, isRoomTaken) {
+  if (isOpen(app) || isWaiting(app)) setState(app, isRoomTaken ? 'waiting' : 'open');
+}
+
+/** @param {App} app */
 export function toggle(app) {
   app.userActed();
-  show(app, !isVisible(app));
+  show(app, !isOpen(app) || app.session.modes.has('presenter'));
   browserStorage.set(KEY, isOpen(app) ? 'open' : 'closed');
 }
 

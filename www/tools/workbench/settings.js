@@ -4,7 +4,7 @@
  */
 import { shapeOf } from '../../engine/network.js';
 import { Queue } from '../../session/queue.js';
-import { changeSetup, commandedSettings, usesRounds } from '../../session/setup.js';
+import { changeSetup, commandedSettings, differencesOf, usesRounds } from '../../session/setup.js';
 import { shortLabel, translated, words } from '../../words/words.js';
 
 /** @import { App } from '../../app.js' */
@@ -25,6 +25,7 @@ import { shortLabel, translated, words } from '../../words/words.js';
  * @property {string} [placeholder]
  * @property {boolean} [cosmetic] Changes only the view, so a link cannot lock it.
  * @property {boolean} [isIgnored] Whether the run ignores the setting, which disables the field.
+ * @property {boolean} [isChanged] Whether the value differs from the preset.
  * @property {string} problem  Why the engine refuses it; '' = it does not.
  * @property {string} [note] Shown under the field while there is no problem.
  * @property {string} group
@@ -101,7 +102,9 @@ export class Settings {
     const say = words.settings;
     const own = (/** @type {string} */ name, /** @type {unknown} */ now, /** @type {string} */ help, /** @type {Field['choices']} */ choices = []) =>
       this.#field({ name, label: say.labels[name], help, value: String(now), choices, group: say.cluster });
-    const { knobs } = this.#next;
+    const next = this.#next;
+    const { knobs } = next;
+    const changed = differencesOf(next, this.#protocol.knobs);
     return [
       { ...own('nodes', setup.nodes, say.nodes(least, most)), kind: 'int', range: [least, most] },
       own('protocol', setup.protocol, this.#protocol.help, catalog.protocols.map((one) => ({ name: one.name, label: shortLabel(one) }))),
@@ -116,6 +119,7 @@ export class Settings {
         kind: knob.kind,
         range: knob.range,
         group: knob.group,
+        isChanged: knob.name in changed,
         ...(knob.name === 'latency' && usesRounds(knobs) && { ...words.whatIf.noLatency, value: '', isIgnored: true }),
       })),
     ];

@@ -5,6 +5,7 @@ import { namesSuffixOf } from '../../engine/node-names.js';
 import { allows, isLocked } from '../../session/allowed.js';
 import { changeSetup } from '../../session/setup.js';
 import { byId, el } from '../../ui/dom.js';
+import { tabId, tabList } from '../../ui/tabs.js';
 import { keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { kindsWith, VIEW_KINDS } from '../../views/kinds.js';
@@ -90,25 +91,31 @@ export class Tabs {
       views: [untitled ? { ...spec, title: '' } : spec, ...other],
       sources: beside ? { beside } : {},
       kinds: { spread: this.#spread },
-      tab: `tab-${this.selected}`,
+      tab: tabId('views', this.selected),
     });
   }
 
   /** @param {ViewSpec | null} spec */
   #template(spec) {
-    const tabs = TABS.map(
-      (tab) => html`<button type="button" role="tab" id="tab-${tab}" aria-selected=${tab === this.selected}
-        aria-controls=${tab !== this.selected ? nothing : spec ? 'views' : 'stage'}
-        tabindex=${tab === this.selected ? 0 : -1} @click=${() => this.select(tab)}>${labelOf(tab)}</button>`,
-    );
+    const tabs = tabList({
+      id: 'views',
+      label: words.workbench.views,
+      labels: Object.fromEntries(TABS.map((tab) => [tab, labelOf(tab)])),
+      selected: this.selected,
+      panel: spec ? 'views' : 'stage',
+      select: (tab) => {
+        this.select(tab);
+        // The next arrow key goes on from the tab that was drawn last.
+        this.paint();
+      },
+    });
     const change = (/** @type {string} */ name, /** @type {string} */ value) => {
       this.options.values[name] = value;
       this.#app.refresh();
     };
     const basis = html`<details class="basis"><summary>${words.curve.about}</summary>
       <p>${translated(this.#spread.basis)}</p></details>`;
-    return html`<div role="tablist" aria-label=${words.workbench.views}
-        @keydown=${(/** @type {KeyboardEvent} */ event) => this.#onKey(event)}>${tabs}</div>
+    return html`${tabs}
       <div class="view-options" ?hidden=${!spec}>
         ${this.options.fields(this.selected).map((field) => fieldOf(field, change))}
         ${spec?.kind === 'topology' && this.#canChangeLinks && !isLocked('nodes') ? this.#fileButton() : nothing}
@@ -130,16 +137,6 @@ export class Tabs {
     if (!observer || observer === latest.node) return nothing;
     return html`<button type="button" class="link" @click=${() => app.press('why', observer, latest.node)}>
       ${words.workbench.showFailure(latest.node)}</button>`;
-  }
-
-  /** @param {KeyboardEvent} event */
-  #onKey(event) {
-    const index = TABS.indexOf(this.selected);
-    const target = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
-    if (target === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
-    event.preventDefault();
-    this.select(TABS[(target + TABS.length) % TABS.length]);
-    byId(`tab-${this.selected}`).focus();
   }
 
   /**

@@ -1,15 +1,19 @@
 /** The workbench: settings on the left, view tabs and the timeline in the middle, events and details on the right. */
+import { isHidden } from '../../session/allowed.js';
+import { closeButton } from '../../ui/dialog.js';
+import { tabId, tabList } from '../../ui/tabs.js';
 import { isUpright } from '../../ui/zoom.js';
 import { hasCount, questionOf, timedCountText } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
-import { button, keepFocus, named } from '../../ui/ui.js';
+import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { eventList } from '../../views/event-list.js';
 import { ViewHost } from '../../views/host.js';
 import { headline, words } from '../../words/words.js';
+import { actionList } from './action-list.js';
 import { BeliefSheet } from './beliefs.js';
 import { COSTS, perNode } from './costs.js';
-import { fieldOf, formOf } from './fields.js';
+import { fieldOf } from './fields.js';
 import { figuresOf } from './figures.js';
 import { renderLegend } from './legend.js';
 import { Log } from './log.js';
@@ -17,26 +21,31 @@ import { lookFields } from './looks.js';
 import { messageSentence, messageSheet } from './message.js';
 import { nodeSheet } from './node.js';
 import { isOpen, show } from './open.js';
+import { SettingGroups } from './setting-groups.js';
 import { SpreadView } from './spread.js';
 import { Tabs } from './tabs.js';
 import { Timeline } from './timeline.js';
 
 /** @import { App } from '../../app.js' */
-/** @typedef {'events' | 'actions' | 'colors' | 'costs' | 'log' | 'node' | 'beliefs'} Sheet */
+/** @typedef {'events' | 'actions' | 'colors' | 'costs' | 'log' | 'beliefs'} Sheet */
 
 /** Gauges are sampled by replay, so above this size the small chart shows the spread, which costs nothing. */
 const MAX_NODES_FOR_SMALL_GAUGE = 100;
 const EVENTS = 12;
 
 export class Workbench {
-  /** What the right column shows. @type {Sheet} */
-  #sheet = 'events';
+  /** The right column's selected tab. @type {Sheet} */
+  #tab = 'events';
+  /** Whether the selected node or the followed message covers that column's tabs. */
+  #isInspecting = false;
+  #groups = new SettingGroups();
   #showsAllSettings = false;
   #app;
   #side = el('div', { className: 'sheet' });
-  #detail = el('div', { className: 'sheet' });
+  #detailHead = el('div', { className: 'details-head' });
+  #detail = el('div', { id: 'details-panel', className: 'sheet' });
   #chart = el('div', { id: 'curve' });
-  #right = el('aside', { className: 'details' }, this.#detail, this.#chart);
+  #right = el('aside', { id: 'details', className: 'details' }, this.#detailHead, this.#detail, this.#chart);
   #sheetButtons = el('div', { className: 'group' });
   #number = el('p', { className: 'count' });
   #wayBack = el('div', { className: 'way-back' });
@@ -69,7 +78,7 @@ export class Workbench {
     app.region('side').append(this.#side);
     app.region('side').after(this.#right);
     app.region('foot').append(this.#wayBack, el('div', { className: 'workbench' }, this.#number, time, this.#sheetButtons));
-    for (const column of [this.#side, this.#detail]) column.addEventListener('mousedown', keepFocus);
+    for (const column of [this.#side, this.#detailHead, this.#detail]) column.addEventListener('mousedown', keepFocus);
     this.#spread = new SpreadView(app);
     this.#tabs = new Tabs(app, this.#spread);
     this.#chartHost = new ViewHost(this.#chart, app);
@@ -83,7 +92,7 @@ export class Workbench {
    */
   inspect(opens) {
     if (opens) show(this.#app, true);
-    this.#unfold('node');
+    this.#setInspecting(true);
     if (opens) this.#raise(this.#right);
   }
 
@@ -132,6 +141,7 @@ export class Workbench {
   /** @param {boolean} all */
   #showSettings(all) {
     this.#showsAllSettings = all;
+    this.#app.region('side').scrollTop = 0;
     this.#app.refresh();
   }
 
@@ -145,22 +155,28 @@ export class Workbench {
   }
 
   /**
-   * @param {HTMLElement | null} column
+   * @param {HTMLElement} column
    * @param {string} text
    */
   #raiseButton(column, text) {
     return html`<button type="button" class="button phone-only" @click=${() => this.#raise(column)}>${text}</button>`;
   }
 
-  /** @param {Sheet} sheet */
-  #unfold(sheet) {
-    this.#sheet = sheet;
+  /** What the right column shows. */
+  get #sheet() {
+    return this.#isInspecting ? 'node' : this.#tab;
+  }
+
+  /** @param {boolean} isOn */
+  #setInspecting(isOn) {
+    this.#isInspecting = isOn;
     this.#app.refresh();
   }
 
   opened() {
     this.#inside = null;
-    if (this.#sheet === 'node' || this.#sheet === 'beliefs') this.#sheet = 'events';
+    this.#isInspecting = false;
+    if (this.#tab === 'beliefs') this.#tab = 'events';
     this.#spread.nextRun();
   }
 
@@ -178,13 +194,18 @@ export class Workbench {
     this.#number.textContent = this.#app.view.countsInWorkbench ? numberOf(shown, this.#app.view) : '';
     if (this.#sheet === 'colors') renderLegend(this.#colors, this.#app);
     const say = words.workbench;
-    const close = this.#raiseButton(null, say.close);
     this.#right.dataset.sheet = this.#sheet;
     this.#right.ariaLabel = say.details;
-    render([close, this.#showsAllSettings ? this.#allSettings() : this.#mainSettings()], this.#side);
-    render([close, this.#content()], this.#detail);
+    render(this.#settingsColumn(), this.#side);
+    render(this.#isInspecting ? this.#inspectorHead() : [this.#phoneHead(say.details), this.#sheetTabs()], this.#detailHead);
+    render(this.#content(), this.#detail);
+    // The statistics have no controls, so a keyboard could not otherwise scroll them.
+    if (this.#sheet === 'costs') this.#detail.tabIndex = 0;
+    else this.#detail.removeAttribute('tabindex');
+    this.#detail.setAttribute('role', this.#isInspecting ? 'group' : 'tabpanel');
+    this.#detail.setAttribute('aria-labelledby', this.#isInspecting ? 'inspector-title' : tabId('details', this.#tab));
     const settings = this.#raiseButton(this.#app.region('side'), say.settings);
-    render([settings, this.#raiseButton(this.#right, words.eventList.title)], this.#sheetButtons);
+    render([settings, this.#raiseButton(this.#right, say.details)], this.#sheetButtons);
   }
 
   /** Presenting keeps the selected view; lessons and the editor bring their own. */
@@ -209,26 +230,52 @@ export class Workbench {
     this.#told = told;
   }
 
-  #content() {
-    const back = html`<button type="button" class="button small back" @click=${() => this.#unfold('events')}>${words.workbench.back}</button>`;
-    switch (this.#sheet) {
-      case 'actions': return html`${back}${this.#allActions()}`;
-      case 'colors': return html`${back}<h2>${words.workbench.colors}</h2>${this.#fields(['color', 'arrange'])}${this.#colors}`;
-      case 'costs': return html`${back}${this.#allCosts()}`;
-      case 'log': return html`${back}${this.#log.sheet()}`;
-      case 'beliefs': return html`${back}${this.#beliefs.element}`;
-      case 'node': return html`${back}${messageSheet(this.#app)}${this.#inside ? nodeSheet(this.#app, this.#inside) : html`<p class="hint">${words.inspector.hint}</p>`}`;
-      default: return this.#events();
-    }
+  /**
+   * The top of a bottom sheet, which only a phone shows.
+   * @param {string} title
+   */
+  #phoneHead(title) {
+    return html`<header class="phone-only"><h2>${title}</h2>${closeButton(() => this.#raise(null))}</header>`;
   }
 
-  #events() {
+  #inspectorHead() {
+    const close = () => {
+      this.#setInspecting(false);
+      this.#raise(null);
+    };
+    return html`<header><h2 id="inspector-title">${words.inspector.name}</h2>${closeButton(close)}</header>`;
+  }
+
+  #sheetTabs() {
     const say = words.workbench;
-    return html`<header><h2>${words.eventList.title}</h2>${this.#link('log', words.log.title)}</header>
-      <p class="hint">${words.eventList.times}</p>
-      ${eventList(this.#app, EVENTS)}
-      <p class="more">${this.#link('actions', say.allActions)} ${this.#link('costs', say.statistics)}
-        ${this.#link('colors', say.colors)} ${this.#app.run.shown.believes ? this.#link('beliefs', say.beliefs) : nothing}</p>`;
+    const labels = {
+      events: words.eventList.title,
+      log: words.log.title,
+      ...(!isHidden('cost') && { costs: say.statistics }),
+      ...(this.#app.run.shown.believes && { beliefs: say.beliefs }),
+      ...(!isHidden('legend') && { colors: say.colors }),
+      ...(!isHidden('actions') && { actions: say.actions }),
+    };
+    const select = (/** @type {string} */ tab) => {
+      this.#tab = /** @type {Sheet} */ (tab);
+      this.#detail.scrollTop = 0;
+      this.#app.refresh();
+      // The next arrow key goes on from the tab that was drawn last.
+      this.paint();
+    };
+    return tabList({ id: 'details', label: say.details, labels, selected: this.#tab, panel: this.#detail.id, select });
+  }
+
+  #content() {
+    switch (this.#sheet) {
+      case 'actions': return actionList(this.#app);
+      case 'colors': return html`${this.#fields(['color', 'arrange'])}${this.#colors}`;
+      case 'costs': return this.#allCosts();
+      case 'log': return this.#log.sheet();
+      case 'beliefs': return this.#beliefs.element;
+      case 'node': return html`${messageSheet(this.#app)}${this.#inside ? nodeSheet(this.#app, this.#inside) : html`<p class="hint">${words.inspector.hint}</p>`}`;
+      default: return html`<p class="hint">${words.eventList.times}</p>${eventList(this.#app, EVENTS)}`;
+    }
   }
 
   /** @param {string[]} names */
@@ -238,15 +285,19 @@ export class Workbench {
     return fields.map((field) => fieldOf(field, (name, value) => this.#change(name, value)));
   }
 
+  /** One button switches between the main settings and all of them, so it keeps its place and the focus. */
+  #settingsColumn() {
+    const say = words.workbench;
+    const isAll = this.#showsAllSettings;
+    return html`${this.#phoneHead(say.settings)}${isAll ? this.#allSettings() : this.#mainSettings()}
+      <button type="button" class="button switch-settings" @click=${() => this.#showSettings(!isAll)}>${isAll ? say.mainSettings : say.allSettings}</button>`;
+  }
+
   #mainSettings() {
     // A real cluster has no simulated settings.
     const names = this.#app.session.isIn('real') ? [] : this.#settings.mainNames;
-    return html`<div class="overview">${this.#fields([...names, 'speed'])}<p class="error">${this.#settings.problem}</p>
-      <button type="button" class="button" @click=${() => this.#showSettings(true)}>${words.workbench.allSettings}</button></div>`;
+    return html`<div class="overview">${this.#fields([...names, 'speed'])}<p class="error">${this.#settings.problem}</p></div>`;
   }
-
-  /** @param {Sheet} sheet @param {string} text */
-  #link = (sheet, text) => html`<button type="button" class="link" data-sheet=${sheet} @click=${() => this.#unfold(sheet)}>${text}</button>`;
 
   /** What one sees changes at once; the rest is the settings' to judge. @param {string} name @param {string} value */
   #change(name, value) {
@@ -269,19 +320,8 @@ export class Workbench {
 
   #allSettings() {
     const settings = this.#settings;
-    return html`<button type="button" class="button small back" @click=${() => this.#showSettings(false)}>${words.workbench.mainSettings}</button>
-      <div><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>
-      ${formOf(settings.fields, this.#changeSetting, () => settings.roll())}</div>`;
-  }
-
-  /** Whatever would do something now and has no button elsewhere: first what changes the cluster. */
-  #allActions() {
-    const { gate } = this.#app;
-    const isRemote = (/** @type {readonly string[]} */ keys) => keys.some((key) => key.startsWith('Page') || key === 'Escape');
-    const isListed = (/** @type {import('../../actions/gate.js').Action} */ { place, keys, tool }) => !place && (tool || (keys && !isRemote(keys)));
-    const names = gate.names.filter((name) => isListed(gate.actions[name]) && gate.can(name))
-      .sort((one, other) => Number(gate.actions[other].commands ?? false) - Number(gate.actions[one].commands ?? false));
-    return html`<h2>${words.workbench.actions}</h2><dl class="facts">${names.map((name) => html`<dt>${button(this.#app, name, { look: 'small' })}</dt><dd>${named(this.#app, name)[1]}</dd>`)}</dl>`;
+    return html`<h2>${words.workbench.allSettings}</h2><p class="error">${settings.problem}</p>
+      ${this.#groups.template(settings.fields, this.#changeSetting, () => settings.roll())}`;
   }
 
   #costs() {
@@ -297,8 +337,8 @@ export class Workbench {
   #allCosts() {
     const { shown } = this.#app.run;
     const say = words.costs;
-    return html`<h2>${words.workbench.statistics}</h2>${this.#costs()}
-      <h3>${say.perNode}</h3><table class="known" aria-label=${say.perNodeTable}><thead><tr>${say.heads.map((head) => html`<th>${head}</th>`)}</tr></thead>
+    return html`${this.#costs()}
+      <h3>${say.perNode}</h3><table class="known per-node" aria-label=${say.perNodeTable}><thead><tr>${say.heads.map((head) => html`<th>${head}</th>`)}</tr></thead>
       <tbody>${this.#series ? perNode(shown, this.#series).map(({ name, values }) => html`<tr><th>${name}</th>${values.map((value) => html`<td>${value}</td>`)}</tr>`) : nothing}</tbody></table>`;
   }
 

@@ -8,11 +8,19 @@ import { LOCAL_STYLE, neutralRow } from '../rows.js';
 import { circle, disc, heading, legend, path, STATUS_STYLE, translate } from '../shapes.js';
 import { drawExchange, variantOf } from './exchange.js';
 import { countRows, drawMerge } from './merge.js';
+import { fitsOverview, MAX_OVERVIEW_NODES, shortCard } from './overview.js';
 
 /** @import { Card, MessageCard, NodeCard } from '../reports.js' */
 /** @import { Source, StateSpec, ViewKind } from '../types.js' */
 /** @typedef {MessageCard & { name: string }} NamedMessage */
-/** @typedef {{ cards: NodeCard[], messages: NamedMessage[], isSplit?: boolean, total?: number }} StateData */
+/**
+ * @typedef {object} StateData
+ * @property {NodeCard[]} cards
+ * @property {NamedMessage[]} messages
+ * @property {boolean} [isSplit]
+ * @property {number} [total]
+ * @property {boolean} [isOverview]
+ */
 
 const DEFAULT_NODES = 4;
 const MAX_NODES = 12;
@@ -99,19 +107,31 @@ async function loadMessages({ client, run }, spec, nodes) {
 }
 
 /**
+ * Returns all nodes of a cluster that is a little too large for full cards, if short ones suit it.
+ * @param {Source} source
+ */
+async function overviewNodes({ client, run: { shown } }) {
+  if (shown.nodes <= DEFAULT_NODES || shown.nodes > MAX_OVERVIEW_NODES) return undefined;
+  const nodes = Array.from({ length: shown.nodes }, (_, index) => index + 1);
+  return fitsOverview(await client.ask('cards', { nodes, since: shown.now })) ? nodes : undefined;
+}
+
+/**
  * One row of cards has its discs on top; several rows have them on the left.
  * @param {NodeCard[]} cards
  * @param {number} width
  * @param {number} height
+ * @param {boolean} [isOverview] Whether the cards are short ones, of two lines.
  */
-function drawGrid(cards, width, height) {
+function drawGrid(cards, width, height, isOverview) {
   const single = cards.length * (MIN_CARD_WIDTH + GAP) <= width + GAP;
   const radius = single ? Math.max(28, Math.min(52, height / 9)) : 27;
   const [indent, top] = single ? [0, 2 * radius + 20] : [2 * radius + 12, 2];
   const rows = Math.ceil(cards.length / Math.max(1, Math.floor((width + GAP) / (MIN_CARD_WIDTH + indent + GAP))));
   const columns = Math.ceil(cards.length / rows);
   const pitch = Math.min(MAX_CARD_WIDTH + indent, (width + GAP - 4) / columns);
-  const maxHeight = cards.length === 1 ? Infinity : Math.max(130, (height + GAP) / rows - GAP - top - 2);
+  const leastRoom = isOverview ? 96 : 130;
+  const maxHeight = cards.length === 1 ? Infinity : Math.max(leastRoom, (height + GAP) / rows - GAP - top - 2);
   const size = cards.some((card) => card.rows.length > 4) ? 24 : 44;
   const drawn = drawMatchingCards(cards, { width: pitch - GAP - indent, maxHeight, minHeight: 56, size });
   const rowPitch = top + (drawn[0]?.height ?? 0) + GAP;
@@ -162,7 +182,8 @@ function drawCards(data, spec, width, height) {
     return drawExchange(data, width, height);
   }
   const short = cards.every(({ title, rows }) => !title && rows.length <= 1 && (rows[0]?.items.length ?? 0) <= 3);
-  return (short && height / cards.length >= MIN_LIST_PITCH ? drawList : drawGrid)(cards, width, height);
+  if (short && height / cards.length >= MIN_LIST_PITCH) return drawList(cards, width, height);
+  return drawGrid(cards, width, height, data.isOverview);
 }
 
 /** @param {StateData} data */
@@ -224,9 +245,10 @@ export const stateView = {
     const spec = { ...given, since: windowStart(source.run, given) };
     const wanted = spec.message ? [spec.message.from, spec.message.to] : spec.nodes;
     const chosen = wanted?.length ? wanted.slice(0, MAX_NODES) : undefined;
+    const everyNode = spec.countsNodes && !chosen ? await overviewNodes(source) : undefined;
     const { nodes, keys } =
       spec.since === undefined
-        ? await affectedByLastAction(source, DEFAULT_NODES, chosen)
+        ? await affectedByLastAction(source, DEFAULT_NODES, chosen ?? everyNode)
         : { nodes: chosen ?? focusNodes(shown, DEFAULT_NODES), keys: undefined };
     const since = spec.since ?? Math.max(0, shown.now - shown.interval);
     // Other windows may hold messages from before the partition, which would cross its wall.
@@ -244,7 +266,9 @@ export const stateView = {
       informed: !spec.neutral && shown.updates > 0 && (shown.state[card.node - 1] & NODE.KNOWS) !== 0,
     });
     const isSplit = cuts?.sides[nodes[0] - 1] !== cuts?.sides[nodes[1] - 1];
-    return { cards: cards.map(prepare), messages, isSplit, total: shown.nodes };
+    const full = cards.map(prepare);
+    const isOverview = everyNode !== undefined;
+    return { cards: isOverview ? full.map(shortCard) : full, messages, isSplit, total: shown.nodes, isOverview };
   },
 
   draw(data, spec, { width, height }) {

@@ -10,7 +10,6 @@ export const title = {
   nodes: 'Knoten',
   otherSize: 'andere',
   otherSizeLabel: 'Andere Knotenzahl',
-  network: 'Netz',
   moreShapes: 'Mehr…',
   shapes: {
     mesh: 'jeder mit jedem',

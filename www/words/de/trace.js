@@ -118,8 +118,6 @@ export const sequence = {
 export const why = {
   belief: 'Annahme',
   replaying: 'Der Lauf wird nachgerechnet',
-  cancel: 'Abbrechen',
-  close: 'Schließen',
   /** @type {Phrase} */
   nothing: (node) => `Knoten ${node} hat keinen Wert und kein Urteil zum Erklären.`,
   /** @type {Phrase} */

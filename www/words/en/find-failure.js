@@ -15,7 +15,7 @@ export const findFailureActions = {
   startSearch: ['Search', 'try random schedules of these faults'],
   cancelSearch: ['Cancel', 'stop the search'],
   leaveFailure: ['Back to my run', 'return to the run from which the search started'],
-  closeSearch: ['Close', 'return to the results of What if'],
+  closeSearch: ['Close', 'close Find a failure'],
 };
 
 const faults = {

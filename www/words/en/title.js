@@ -1,13 +1,13 @@
 /** The title, which names the system, its size and its shape, and its menu. */
 export const titleActions = {
-  title: ['System and size', 'choose the system and the number of nodes'],
+  title: ['Protocol and size', 'choose the protocol and the number of nodes'],
 };
 
 export const title = {
   nodes: 'Nodes',
   otherSize: 'other',
   otherSizeLabel: 'Other number of nodes',
-  network: 'Network',
+  network: 'Topology',
   moreShapes: 'More…',
   /** By the engine's names, as they read within a sentence. */
   shapes: /** @type {Record<string, string>} */ ({
@@ -48,5 +48,5 @@ export const title = {
     failover: 'Fail over',
     store: 'Store data',
   },
-  note: 'Another size, shape or system starts a new run.',
+  note: 'Another size, topology or protocol starts a new run.',
 };

@@ -116,8 +116,6 @@ export const sequence = {
 export const why = {
   belief: 'Belief',
   replaying: 'Replaying the run',
-  cancel: 'Cancel',
-  close: 'Close',
   /** @type {Phrase} */
   nothing: (node) => `Node ${node} has no value or belief to explain.`,
   /** @type {Phrase} */

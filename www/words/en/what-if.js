@@ -24,7 +24,7 @@ export const whatIfActions = {
   closeWhatIf: ['Close What if', 'hide these controls'],
   undoChange: ['Undo', 'return to the run before this change'],
   revealResults: ['Show the results', 'show the results now, without waiting for the replay'],
-  sideBySide: ['Side by side', 'play this run beside the one with the previous value'],
+  sideBySide: ['Compare', 'play this run beside the one with the previous value'],
   allValues: ['All values', 'run these commands with every value of this setting, in the lab'],
   resultDetails: ['Details', 'show or hide every measure, with each seed’s result'],
   goBack: ['Previous run', 'return to the run that was on screen before this one'],

@@ -4,6 +4,10 @@ import { numbersIn } from '../numbers.js';
 const { count, plural, seconds } = numbersIn('en-US');
 /** @param {number} number */
 const nodes = (number) => plural(number, { one: '# node', other: '# nodes' });
+/** @type {Record<string, string>} */
+const NODE_VERBS = { kill: 'Killed', restart: 'Restarted', freeze: 'Paused', thaw: 'Resumed' };
+/** @type {Record<string, string>} */
+const NETWORK_VERBS = { partition: 'Partitioned', cut: 'Cut links', heal: 'Healed' };
 
 export default {
   workbench: {
@@ -38,13 +42,11 @@ export default {
     allSettings: 'All settings',
     mainSettings: 'Main settings',
     actions: 'Actions',
-    allActions: 'All actions',
-    beliefs: 'Belief matrix',
-    statistics: 'Statistics',
-    colors: 'Colors and layout',
+    actionGroups: { cluster: 'Cluster', time: 'Time', view: 'View' },
+    beliefs: 'Beliefs',
+    statistics: 'Stats',
+    colors: 'Colors',
     details: 'Details',
-    back: 'Back to events',
-    close: 'Close',
     time: 'Time',
     speed: 'Speed',
   },
@@ -85,6 +87,7 @@ export default {
       `Cluster size, from ${count(least)} to ${count(most)}.`,
     topology: 'Which nodes can contact each other.',
     seed: 'The same settings and seed give the same run on any machine.',
+    changed: (/** @type {number} */ number) => `${count(number)} changed`,
     dice: 'Random seed',
     waits: 'Press New run to apply this change.',
     help: (
@@ -120,7 +123,7 @@ export default {
   },
 
   log: {
-    title: 'All messages',
+    title: 'Log',
     show: 'Filter the log',
     find: 'Search the log',
     example: 'node 7',
@@ -137,6 +140,7 @@ export default {
   },
 
   inspector: {
+    name: 'Inspect',
     hint: 'No node selected. Shift-click a node, or choose Inspect on its card.',
     title: (/** @type {number} */ node, /** @type {string} */ state) => `Node ${node}, ${state}`,
     deeds: /** @type {Record<string, string>} */ ({
@@ -222,14 +226,12 @@ export default {
     /** What was done there, in a word or two: the verb of the command, and what it was given. */
     done(/** @type {string} */ verb, /** @type {string[]} */ given) {
       const [whom, what] = given;
-      if (verb === 'inject') return what ? `${what.replaceAll('"', '')} at ${whom}` : `update at ${whom}`;
-      if (verb === 'kill') return `${whom} killed`;
-      if (verb === 'restart') return `${whom} restarted`;
-      if (verb === 'anti-entropy') return `anti-entropy ${whom}`;
-      return (
-        /** @type {Record<string, string>} */ ({ partition: 'partition', cut: 'cut', heal: 'healed' })[verb] ??
-        [verb, ...given].join(' ')
-      );
+      const target = /^\d+$/.test(whom) ? `node ${whom}` : /^[\d,-]+$/.test(whom) ? `nodes ${whom}` : whom;
+      if (verb === 'inject') return `Injected ${what ? `${what.replaceAll('"', '')} ` : ''}at ${target}`;
+      if (verb in NODE_VERBS) return `${NODE_VERBS[verb]} ${target}`;
+      if (verb in NETWORK_VERBS) return NETWORK_VERBS[verb];
+      const command = [verb, ...given].join(' ');
+      return command.charAt(0).toUpperCase() + command.slice(1);
     },
     nothingMore: 'no actions',
     more: (/** @type {number} */ number) => `and ${count(number)} more`,
@@ -294,16 +296,17 @@ export default {
   compare: {
     leftOnly: (/** @type {string} */ reason) => `Applied on the left only. ${reason}`,
     skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
-      `The system on the right does not support “${command}”${more > 0 ? ` and ${count(more)} more, so it skips them` : ', so it skips that'}.`,
+      `The protocol on the right does not support “${command}”${more > 0 ? ` and ${count(more)} more, so it skips them` : ', so it skips that'}.`,
     same: 'same settings',
     nodes: (/** @type {number} */ nodes) => `${count(nodes)} ${nodes === 1 ? 'node' : 'nodes'}`,
     seed: (/** @type {string} */ seed) => `seed ${seed}`,
     thisFuture: 'this branch',
     otherFuture: 'the other branch',
-    title: 'Side by side',
+    title: 'Compare',
     about: 'Run the same actions twice, with one setting changed.',
     setting: 'Setting',
-    left: (/** @type {string} */ value) => `On the left: ${value}.`,
+    otherSettings: 'Other settings',
+    left: 'On the left',
     right: 'On the right',
     both: 'Run both',
   },

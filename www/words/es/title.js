@@ -10,7 +10,6 @@ export const title = {
   nodes: 'Nodos',
   otherSize: 'otro',
   otherSizeLabel: 'Otro número de nodos',
-  network: 'Red',
   moreShapes: 'Más…',
   shapes: {
     mesh: 'todos con todos',

@@ -118,8 +118,6 @@ export const sequence = {
 export const why = {
   belief: 'Creencia',
   replaying: 'Repitiendo la ejecución',
-  cancel: 'Cancelar',
-  close: 'Cerrar',
   /** @type {Phrase} */
   nothing: (node) => `El nodo ${node} no tiene ningún valor ni veredicto que explicar.`,
   /** @type {Phrase} */

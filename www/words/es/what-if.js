@@ -21,7 +21,6 @@ export const whatIfActions = {
   closeWhatIf: ['Cerrar «¿Y si…?»', 'ocultar estos controles'],
   undoChange: ['Deshacer', 'volver a la ejecución anterior a este cambio'],
   revealResults: ['Ver resultados', 'mostrar ya los resultados, sin esperar a la repetición'],
-  sideBySide: ['Lado a lado', 'reproducir esta ejecución junto a la del valor anterior'],
   allValues: ['Todos los valores', 'ejecutar estos comandos con cada valor de este ajuste, en el laboratorio'],
   resultDetails: ['Detalles', 'mostrar u ocultar todas las medidas, con el resultado de cada semilla'],
   goBack: ['Ejecución anterior', 'volver a la ejecución que estaba en pantalla antes'],

@@ -192,12 +192,6 @@ export function finderActions(finder, hasPanel) {
   const canStart = () => hasPanel() && finder.tried === null && Boolean(finder.search?.faults.length);
   const added = () => (finder.foundNothing ? finder.leftOut : []);
   return {
-    findFailure: {
-      needs: 'picture',
-      commands: true,
-      can: () => hasPanel() && !finder.isOpen,
-      act: () => finder.open(),
-    },
     startSearch: {
       can: () => canStart() && (!finder.foundNothing || added().length > 0),
       name: () => (added().length > 0 ? words.findFailure.searchWith(added()) : 'startSearch'),
@@ -205,6 +199,5 @@ export function finderActions(finder, hasPanel) {
     },
     cancelSearch: { needs: 'picture', can: () => finder.tried !== null, act: () => finder.cancel() },
     leaveFailure: { needs: 'turn', can: (app) => finder.replay !== null && app.canGoBack, act: (app) => app.goBack() },
-    closeSearch: { needs: 'picture', can: () => finder.isOpen, act: () => finder.close() },
   };
 }

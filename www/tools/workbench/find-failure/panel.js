@@ -1,10 +1,12 @@
-/** The panel of Find a failure. It takes the place of What if's results. */
+/** The panel of Find a failure. It takes the place of What if's results, or of the workbench's events. */
 
+import { isHidden } from '../../../session/allowed.js';
 import { byId, el } from '../../../ui/dom.js';
 import { button, keepFocus } from '../../../ui/ui.js';
 import { html, nothing, render } from '../../../vendor/lit-html-3.3.3.js';
 import { stepList } from '../../../views/step-list.js';
 import { translated, words } from '../../../words/words.js';
+import { isVisible } from '../open.js';
 import { SCHEDULES } from './search.js';
 
 export class FailurePanel {
@@ -27,6 +29,17 @@ export class FailurePanel {
     byId('foot').after(this.#host);
   }
 
+  get isInWorkbench() {
+    return isVisible(this.#app) && !isHidden('measures') && !this.#app.session.modes.has('lesson');
+  }
+
+  #place() {
+    const parent = this.isInWorkbench ? byId('details') : document.body;
+    if (this.#host.parentElement === parent) return;
+    if (this.isInWorkbench) parent.append(this.#host);
+    else byId('foot').after(this.#host);
+  }
+
   hide() {
     this.#host.hidden = true;
     render(nothing, this.#host);
@@ -37,13 +50,15 @@ export class FailurePanel {
     const host = this.#host;
     const { replay } = this.#finder;
     const hadFocus = host.hidden || host.contains(document.activeElement);
+    this.#place();
     this.#selected = selected;
     host.hidden = false;
     host.ariaLabel = words.actions.findFailure[0];
     render(
-      html`<div class="body" tabindex="0">${replay ? this.#failure(replay) : this.#choices()}</div>
+      html`<header><h2>${words.actions.findFailure[0]}</h2>${this.#button('closeSearch', 'close')}</header>
+        <div class="body" tabindex="0">${replay ? this.#failure(replay) : this.#choices()}</div>
         <div class="buttons">${this.#button('startSearch', 'primary')}${this.#button('cancelSearch')}
-          ${this.#button('leaveFailure')}${this.#button('closeSearch', 'plain')}</div>`,
+          ${this.#button('leaveFailure')}</div>`,
       host,
     );
     const current = host.querySelector('[aria-current="true"]');
@@ -64,11 +79,13 @@ export class FailurePanel {
     const { plan, options, search, tried } = finder;
     const say = words.findFailure;
     const promises = plan?.searches.map(
-      ({ promise }) => html`<label><input type="radio" name="promise" .checked=${promise === search?.promise}
+      ({
+        promise,
+      }) => html`<label class="check"><input type="radio" name="promise" .checked=${promise === search?.promise}
         @change=${() => finder.choosePromise(promise)}>${say.promises[promise]}</label>`,
     );
     const faults = options?.faults.map(
-      (kind) => html`<label><input type="checkbox" .checked=${search?.faults.includes(kind)}
+      (kind) => html`<label class="check"><input type="checkbox" .checked=${search?.faults.includes(kind)}
         @change=${() => finder.toggleFault(kind)}>${say.faults[kind]}</label>`,
     );
     const fields = html`<fieldset class="promises"><legend>${say.promise}</legend>${promises}</fieldset>
@@ -97,7 +114,7 @@ export class FailurePanel {
     const current = steps.findLastIndex(({ at }) => at <= now);
     const start = failure.steps[0].at;
     const list = stepList(steps, { current, start, visit: (index) => app.press('seek', steps[index].at) });
-    if (isAltered) return html`<h2>${say.altered}</h2>${list}`;
+    if (isAltered) return html`<h3>${say.altered}</h3>${list}`;
     const commands = failure.steps.filter(({ at }) => at <= failure.violation.at);
     const limits = failure.limits.map((limit) => words.notice.limits[limit]);
     const remarks = [
@@ -105,6 +122,6 @@ export class FailurePanel {
       now < failure.violation.at ? '' : failure.schedule.is_rare ? say.rare : say.confirmed,
       this.#finder.wasResized ? say.resized(Number(failure.setup.nodes)) : '',
     ];
-    return html`<h2>${say.title(commands)}</h2>${list}<p class="remark">${remarks.join(' ')}</p>`;
+    return html`<h3>${say.title(commands)}</h3>${list}<p class="remark">${remarks.join(' ')}</p>`;
   }
 }

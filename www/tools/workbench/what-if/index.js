@@ -5,6 +5,7 @@ import { shownViews } from '../../../views/stage-views.js';
 import { words } from '../../../words/words.js';
 import { FailureFinder, finderActions } from '../find-failure/finder.js';
 import { FailurePanel } from '../find-failure/panel.js';
+import { isVisible, isWaiting, takeTurns } from '../open.js';
 import { anyField, isAdjustable, mainFields } from './controls.js';
 import { Experiment } from './experiment.js';
 import { isAllowed, offerText, suggestionOf } from './offers.js';
@@ -25,6 +26,9 @@ class WhatIf {
   #failurePanel;
   #wasInLesson = false;
   #hadResult = false;
+  #neededTimeline = false;
+  /** Whether the row was opened only for Find a failure, and so closes with it. */
+  #isForSearch = false;
 
   /** @param {App} app */
   constructor(app) {
@@ -43,14 +47,59 @@ class WhatIf {
     return mainFields(app).some(isAdjustable);
   }
 
-  /** @param {boolean} isOpen */
-  show(isOpen) {
+  /**
+   * @param {boolean} isOpen
+   * @param {{ keepsFailure?: boolean }} [options] Whether a failure that was found stays without the row.
+   */
+  show(isOpen, { keepsFailure = false } = {}) {
     if (isOpen === this.row.isOpen) return;
     this.row.show(isOpen);
+    this.#isForSearch = false;
     this.#setMode(isOpen);
+    this.#takeTurns();
     if (isOpen) return;
     this.experiment.stop();
-    this.finder.close();
+    if (!keepsFailure || !this.#showsFailure) this.finder.close();
+  }
+
+  /** Whether the run on screen is a failure that was found, even one that is still being explained. */
+  get #showsFailure() {
+    return this.#app.view.failure !== '' || this.finder.replay !== null;
+  }
+
+  /** Present and embeds show no columns, and there a remote leaves a view through the row. */
+  #takeTurns() {
+    takeTurns(this.#app, this.row.isOpen && !this.#app.session.modes.has('presenter', 'embed'));
+  }
+
+  /** A comparison or a failure that has just begun brings a waiting workbench back, for its timeline. */
+  #yieldToTimeline() {
+    const needsTimeline = this.#app.session.modes.has('compare') || this.#showsFailure;
+    const isNew = needsTimeline && !this.#neededTimeline;
+    this.#neededTimeline = needsTimeline;
+    if (isNew && isWaiting(this.#app)) this.show(false, { keepsFailure: true });
+  }
+
+  get canSearch() {
+    if (this.finder.isOpen) return false;
+    return this.row.isOpen ? this.#hasRoom : this.isAvailable && !this.#app.session.modes.has('lesson', 'compare');
+  }
+
+  /** Opens Find a failure. From the More menu, it first has to make room. */
+  openSearch() {
+    const app = this.#app;
+    if (!this.row.isOpen) {
+      app.press('closeWhy');
+      if (app.gate.can('showCluster')) app.press('showCluster');
+      this.show(true);
+      this.#isForSearch = true;
+    }
+    this.finder.open();
+  }
+
+  closeSearch() {
+    if (this.#isForSearch && !this.experiment.change) this.show(false);
+    else this.finder.close();
   }
 
   /**
@@ -144,14 +193,14 @@ class WhatIf {
 
   /** A link that hides the settings still explains its failure, but offers no search. */
   #updateFinder() {
-    const { session, view } = this.#app;
+    const { session } = this.#app;
     const { row, finder } = this;
-    if (finder.isLinked && this.isAvailable) this.show(true);
-    const isWanted = row.isOpen || (session.isIn('free') && (view.failure !== '' || finder.replay !== null));
+    if (finder.isLinked && this.isAvailable && !isVisible(this.#app)) this.show(true);
+    const isWanted = row.isOpen || (session.isIn('free') && this.#showsFailure);
     if (!isWanted && (finder.isOpen || finder.isLinked)) finder.close();
     if (finder.isLinked) finder.explainLinked();
     finder.update();
-    this.#setMode(row.isOpen || finder.isOpen);
+    this.#setMode(row.isOpen || (finder.isOpen && !this.#failurePanel.isInWorkbench));
   }
 
   paint() {
@@ -160,6 +209,8 @@ class WhatIf {
     const isInLesson = app.session.modes.has('lesson');
     if ((isInLesson && !this.#wasInLesson) || (row.isOpen && !this.isAvailable)) this.show(false);
     this.#wasInLesson = isInLesson;
+    this.#takeTurns();
+    this.#yieldToTimeline();
     this.#updateFinder();
     if (finder.isOpen) experiment.stop();
     else if (row.isOpen) experiment.update();
@@ -170,7 +221,8 @@ class WhatIf {
     app.session.modes.set('summary', this.hasPanel && !finder.isOpen && !this.panel.showsDetails);
     if (this.hasPanel && experiment.measurement) this.panel.paint(experiment.measurement, this.field, row.selected);
     else this.panel.hide();
-    if (this.#hasRoom && finder.isOpen) this.#failurePanel.paint(row.selected);
+    const hasRoomForFailure = this.#hasRoom || this.#failurePanel.isInWorkbench;
+    if (hasRoomForFailure && finder.isOpen) this.#failurePanel.paint(row.selected);
     else this.#failurePanel.hide();
   }
 }
@@ -192,7 +244,15 @@ const rowActions = (whatIf) => ({
       if (whatIf.row.isOpen) whatIf.row.focus();
     },
   },
-  closeWhatIf: { needs: 'picture', act: () => whatIf.show(false) },
+  closeWhatIf: { needs: 'picture', act: (_, options) => whatIf.show(false, options) },
+  findFailure: {
+    needs: 'picture',
+    place: () => (whatIf.isAvailable ? 'more' : undefined),
+    commands: true,
+    can: () => whatIf.canSearch,
+    act: () => whatIf.openSearch(),
+  },
+  closeSearch: { needs: 'picture', can: () => whatIf.finder.isOpen, act: () => whatIf.closeSearch() },
   trySetting: { needs: 'turn', can: () => whatIf.isAvailable, act: (_, name, value) => whatIf.row.apply(name, value) },
   undoChange: {
     needs: 'turn',

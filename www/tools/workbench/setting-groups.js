@@ -1,0 +1,47 @@
+/** All settings, in groups that fold. A group says how many of its values are changed. */
+import { isLocked } from '../../session/allowed.js';
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
+import { fieldOf } from './fields.js';
+
+/** @import { Field } from './settings.js' */
+
+export class SettingGroups {
+  /**
+   * The names of the groups that are unfolded.
+   * @type {Set<string>}
+   */
+  #open = new Set();
+
+  /**
+   * @param {readonly Field[]} fields
+   * @param {import('./fields.js').Change} change
+   * @param {() => void} randomizeSeed
+   */
+  template(fields, change, randomizeSeed) {
+    const random = html`<button type="button" class="button small" ?disabled=${isLocked('seed')}
+      @click=${randomizeSeed}>${words.settings.dice}</button>`;
+    const row = (/** @type {Field} */ field) => html`<div class=${field.isChanged ? 'changed' : nothing}>
+      ${fieldOf(field, change)}${field.name === 'seed' ? random : nothing}</div>`;
+    return [...Map.groupBy(fields, ({ group }) => group)].map(([name, members]) => this.#group(name, members, row));
+  }
+
+  /**
+   * @param {string} name
+   * @param {Field[]} fields
+   * @param {(field: Field) => unknown} row
+   */
+  #group(name, fields, row) {
+    // A refusal stands at its field, where it must be seen.
+    if (fields.some(({ problem }) => problem)) this.#open.add(name);
+    const changed = fields.filter(({ isChanged }) => isChanged).length;
+    const onToggle = (/** @type {Event} */ { target }) => {
+      if (/** @type {HTMLDetailsElement} */ (target).open) this.#open.add(name);
+      else this.#open.delete(name);
+    };
+    return html`<details class="setting-group" ?open=${this.#open.has(name)} @toggle=${onToggle}>
+      <summary>${name.charAt(0).toUpperCase() + name.slice(1)}
+        ${changed > 0 ? html`<span class="changed">${words.settings.changed(changed)}</span>` : nothing}</summary>
+      ${fields.map(row)}</details>`;
+  }
+}
