@@ -1,6 +1,7 @@
 /** What a visitor takes home: pictures, tables and texts, each as a file. */
 import { count, words } from '../words/words.js';
 import { copyText } from './clipboard.js';
+import { Dialog } from './dialog.js';
 import { el } from './dom.js';
 
 /** @import { LogLine, Series } from '../engine/types.js' */
@@ -32,32 +33,32 @@ function mayBlockDownloads() {
  */
 async function offerCopy(name, blob) {
   const say = words.share;
-  const dialog = el('dialog', { className: 'download-help', 'aria-label': name }, el('h2', {}, name));
-  const buttons = el('div', { className: 'group' });
+  const dialog = new Dialog('download-help', { onClose: () => dialog.element.remove() });
+  const body = el('div', { className: 'field' });
+  let footer;
   if (/^text\/|json|svg/.test(blob.type)) {
     const text = await blob.text();
     const field = el('textarea', { readOnly: true, rows: 8, 'aria-label': name });
     const copy = el('button', { type: 'button', className: 'button primary' }, say.copyText);
     copy.addEventListener('click', async () => {
-      if (await copyText(text)) copy.textContent = say.copied;
-      else field.select();
+      if (!(await copyText(text))) return field.select();
+      copy.textContent = say.copied;
+      dialog.announce(say.copied);
     });
     if (text.length <= MAX_SHOWN_TEXT) field.value = text;
-    dialog.append(el('p', {}, say.blockedText), ...(field.value ? [field] : []));
-    buttons.append(copy);
+    body.append(el('p', {}, say.blockedText), ...(field.value ? [field] : []));
+    footer = copy;
   } else if (blob.type.startsWith('image/')) {
     const src = URL.createObjectURL(blob);
-    dialog.addEventListener('close', () => URL.revokeObjectURL(src));
-    dialog.append(el('p', {}, say.blockedImage), el('img', { src, alt: name }));
+    dialog.element.addEventListener('close', () => URL.revokeObjectURL(src));
+    body.append(el('p', {}, say.blockedImage), el('img', { src, alt: name }));
   } else {
-    dialog.append(el('p', {}, say.blockedFile));
+    body.append(el('p', {}, say.blockedFile));
   }
-  buttons.append(el('button', { type: 'button', className: 'button', onclick: () => dialog.close() }, words.notice.close));
-  dialog.append(buttons);
-  dialog.addEventListener('close', () => dialog.remove());
+  dialog.render({ title: name, body, footer });
   // The clipboard's fallback uses the first open dialog, which must be the one on top.
-  document.body.prepend(dialog);
-  dialog.showModal();
+  document.body.prepend(dialog.element);
+  dialog.open();
 }
 
 /** @param {string} text @param {string} type */

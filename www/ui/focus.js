@@ -121,5 +121,6 @@ export function rescueFocus() {
   // After a click, a focused button would take the space key, which pauses the run.
   const successor = isPointing ? null : (neighbor ?? successorIn(path));
   if (!successor) return focusNeutral(path);
-  successor.focus({ preventScroll: !isZoomed() });
+  // Scrolling to a neighbor would undo the scroll that has just brought the pressed button's result into view.
+  successor.focus({ preventScroll: Boolean(neighbor) || !isZoomed() });
 }

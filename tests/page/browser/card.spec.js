@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import words from '../../../www/words/en.js';
 import { speedUpClock } from './clock.js';
-import { dropFile, expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectAccessible, expectCaption, openRun, press, selectTab, status, test } from './fixtures.js';
 import { stepOf } from './lesson.js';
 import { ANY, patternOf } from './text.js';
 
@@ -41,6 +41,7 @@ const clickBetween = (page, a, b) =>
 
 async function savedRun(page) {
   await page.keyboard.press('l');
+  await selectTab(page, words.share.tabs.data);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, words.share.saveRun)]);
   await page.keyboard.press('Escape');
   return readFileSync(await download.path(), 'utf8');

@@ -84,7 +84,7 @@ test('a dropped configuration opens My cluster, and a file that could be either 
         .getByText(/cluster-node-timeout: 4000/)
         .first(),
     ).toBeVisible();
-    await press(page.locator('#cluster'), words.mine.close);
+    await press(page.locator('#cluster'), words.notice.close);
     await expect(page).not.toHaveURL(/#cluster/);
   }
   await openRun(page, 'nodes 7');

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { slideSnippet } from '../../../www/tools/share/snippets.js';
 import words from '../../../www/words/en.js';
 import { block } from '../lessons/markdown.js';
-import { dropFile, expect, expectAccessible, lenientTest, linkTo, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectAccessible, lenientTest, linkTo, openRun, press, selectTab, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { variant } from './sampling.js';
 import { lessonSnippet, playLongDeck, readFrame, SLIDE_TOOLS, writeDeck, writeLongDeck } from './slide-deck.js';
@@ -212,6 +212,7 @@ test('on a course site, a click gives the frame the keys, and a blocked download
   await page.setContent(frame(linkTo('gossip 4\nnodes 9\n', '', PAGE)));
   await expect(status(inside)).toContainText('of 9 ');
   await press(inside, 'Share');
+  await selectTab(inside, words.share.tabs.data);
   await press(inside, words.share.saveRun);
   await expect(inside.getByRole('textbox', { name: /\.gossip$/ })).toHaveValue(/^nodes 9$/m);
 });

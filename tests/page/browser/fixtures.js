@@ -97,6 +97,13 @@ export async function openRun(page, lines, query, file) {
 /** Presses a button as people do: a finger rests on it for a tenth of a second. @param {import('@playwright/test').Page} page @param {string} name */
 export const press = (page, name) => page.getByRole('button', { name, exact: true }).click({ delay: 120 });
 
+/**
+ * Selects a tab of the dialog that is open.
+ * @param {import('@playwright/test').Page} page
+ * @param {string} name
+ */
+export const selectTab = (page, name) => page.getByRole('dialog').getByRole('tab', { name, exact: true }).click();
+
 const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 const AXE = createRequire(import.meta.resolve('@axe-core/playwright')).resolve('axe-core/axe.min.js');
 

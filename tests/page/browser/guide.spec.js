@@ -19,5 +19,5 @@ test('Help begins with the gestures', async ({ page }) => {
   await page.goto('index.html');
   await expect(status(page)).toContainText('round');
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog').getByRole('paragraph').first()).toHaveText(words.help.gestures[0]);
+  await expect(page.getByRole('dialog').locator('section').first()).toContainText(words.help.gestures[0]);
 });

@@ -1,7 +1,7 @@
 // Blocked UDP, and runs that were saved before TCP felt packet loss.
 import words from '../../../www/words/en.js';
 import { speedUpClock } from './clock.js';
-import { dropFile, expect, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectCaption, openRun, press, selectTab, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 
@@ -38,6 +38,7 @@ test('an old run whose TCP ignores its loss offers an update, and Back returns t
   await expect(node(page, 3)).toHaveText(/down/);
   await expect(page).not.toHaveURL(/#run/);
   await page.keyboard.press('l');
+  await selectTab(page, words.share.tabs.data);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, words.share.saveRun)]);
   const saved = Buffer.concat(await (await download.createReadStream()).toArray()).toString();
   expect(saved).toMatch(/^gossip 6\n.*set loss 40%/s);

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import words from '../../../www/words/en.js';
 import { saveAs } from './downloads.js';
-import { dropFile, expect, expectCaption, openRun, press, test } from './fixtures.js';
+import { dropFile, expect, expectCaption, openRun, press, selectTab, test } from './fixtures.js';
 import { patternOf } from './text.js';
 
 /** Each has characters that mean something in HTML, in a scenario, in a URL or in a replacement string. */
@@ -43,6 +43,7 @@ test('an exported Topology view shows the names @disk-only', async ({ page }, in
   await page.getByRole('tab', { name: 'Topology', exact: true }).click();
   await expect(page.locator('#views')).toContainText(NAMES[0]);
   await press(page, 'Share');
+  await selectTab(page, words.share.tabs.figure);
   const figure = await saveAs(page, words.share.svg, info.outputPath('topology.svg'));
 
   const labels = await page.evaluate(

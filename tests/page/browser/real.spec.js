@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import words from '../../../www/words/en.js';
-import { status } from './fixtures.js';
+import { selectTab, status } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const PROGRAM = 'target/optimized/gossip-node';
@@ -80,6 +80,7 @@ test('the page shows which foreign nodes are up, and reopens its recording @real
 
     await page.keyboard.press('l');
     const download = page.waitForEvent('download');
+    await selectTab(page, words.share.tabs.data);
     await page.getByRole('button', { name: words.share.saveRun }).click();
     const saved = await readFile(await (await download).path(), 'utf8');
     // Lines that happen an hour later take the file past the size limit of other scenarios.

@@ -89,7 +89,7 @@ test('a new system and a dialog announce themselves', async ({ page }) => {
   await expect(page.locator('#spoken-system')).toHaveText('Serf, 6 nodes');
   await button(page, words.top.more).press('Enter');
   await action(page, 'help').press('Enter');
-  await expect(page.locator('dialog[open] [aria-live]')).toHaveText(words.dialogOpened(words.help.title, ''));
+  await expect(page.locator('dialog[open] .dialog-announcer')).toHaveText(words.dialogOpened('Help', ''));
   await page.keyboard.press('Escape');
   await expect(button(page, words.top.more)).toBeFocused();
 });

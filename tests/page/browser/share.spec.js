@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { decodeQR } from 'qr/decode.js';
 import words from '../../../www/words/en.js';
-import { dropFile, expect, expectCaption, linkTo, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectCaption, linkTo, openRun, press, selectTab, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const RUN = 'nodes 9\nset mode push-pull\nat 0s inject 1\nat 200ms kill 3\nbranch 100ms seen 9s\nat 1s kill 4';
@@ -138,6 +138,7 @@ async function saved(page, name) {
 test('a run saved as a file opens again, dropped or chosen; what is no run does not @disk-only', async ({ page }) => {
   await openRun(page, RUN);
   const { digest } = await read(page);
+  await selectTab(page, words.share.tabs.data);
   const { name, bytes } = await saved(page, words.share.saveRun);
   expect(name).toBe('gossip-rumor-9-seed-1.gossip');
   for (const open of [
@@ -195,9 +196,11 @@ test('pictures, tables and the log can be taken home', async ({ page }) => {
   await expect(status(page)).toContainText(words.status.down(1));
   await read(page);
   const png = [0x89, 0x50, 0x4e, 0x47];
+  await selectTab(page, words.share.tabs.figure);
   const { name, bytes } = await saved(page, words.share.png);
   expect(name).toMatch(/\.png$/);
   expect([...bytes.subarray(0, 4)]).toEqual(png);
+  await selectTab(page, words.share.tabs.data);
   expect((await saved(page, words.share.table)).bytes.toString()).toMatch(/^round,seconds,update,knows,.*\r\n0,0,/);
   expect((await saved(page, words.share.log)).bytes.toString()).toMatch(/You: inject 1\n/);
 });

@@ -1,6 +1,6 @@
 // The user acts while a request to the engine is pending. The fixture fails a test if the page throws.
 import words from '../../../www/words/en.js';
-import { dropFile, expect, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, openRun, press, selectTab, status, test } from './fixtures.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
 test('Step through works before the first run has opened', async ({ page }) => {
@@ -84,6 +84,7 @@ for (const [when, kind] of [
     await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
     await press(page, 'Pause');
     await press(page, 'Share');
+    await selectTab(page, words.share.tabs.figure);
     const record = page.getByRole('button', { name: words.share.video, exact: true });
     await expect(record).toBeVisible();
     await page.evaluate(holdRequests, [kind]);

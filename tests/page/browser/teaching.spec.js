@@ -5,7 +5,7 @@ import words from '../../../www/words/en.js';
 import { deck, MINIMAL } from '../lessons/markdown.js';
 import { speedUpClock } from './clock.js';
 import { download, saveAs } from './downloads.js';
-import { dropFile, expect, expectAccessible, newProfile, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectAccessible, newProfile, openRun, press, selectTab, status, test } from './fixtures.js';
 import { lessonOf, readAnswer, settled, stepOf } from './lesson.js';
 import { patternOf } from './text.js';
 
@@ -138,6 +138,7 @@ test('a plan with an own lesson prints, travels as a link and leads the remote',
 test('views export at slide size without being opened, and a time range as a video', async ({ page, context }) => {
   await openRun(page, 'nodes 20\nat 0s inject 1');
   await press(page, 'Share');
+  await selectTab(page, words.share.tabs.figure);
   for (const [label, text] of [
     ['Sequence', '20 nodes'],
     ['Chart: Informed nodes', '100%'],

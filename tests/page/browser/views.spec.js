@@ -1,7 +1,7 @@
 // The workbench's tabs, and the views in them.
 import { readFile } from 'node:fs/promises';
 import words from '../../../www/words/en.js';
-import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { expect, expectAccessible, openRun, press, selectTab, status, test } from './fixtures.js';
 
 const tab = (page, name) => page.getByRole('tab', { name, exact: true });
 const panel = (page) => page.locator('#views[role=tabpanel]');
@@ -72,6 +72,7 @@ test('a view is saved as a labeled, slide-sized figure', async ({ page }) => {
   await openTab(page, 'protocol cassandra\nnodes 6\nat 0s kill 3', 'Chart');
   await expect(panel(page)).toContainText('threshold');
   await press(page, 'Share');
+  await selectTab(page, words.share.tabs.figure);
   const saved = async (name) => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
     return readFile(await download.path());

@@ -1,4 +1,5 @@
 /** Edits one of the user's lessons, as a list of captions or as Markdown. Every keystroke is stored. */
+import { Dialog } from '../../ui/dialog.js';
 import { el } from '../../ui/dom.js';
 import { save, textFile } from '../../ui/files.js';
 import { storageMayExpire } from '../../ui/storage.js';
@@ -11,7 +12,7 @@ import {
   inlineImages,
   storeImages,
 } from '../../views/slides/image-store.js';
-import { bytes, words } from '../../words/words.js';
+import { bytes, seconds, words } from '../../words/words.js';
 import { fileNameOf, sharedPlan, single } from '../plans/plan.js';
 import { way } from '../strip.js';
 import { splitAttachments, withAttachments } from './attachments.js';
@@ -25,8 +26,18 @@ import { warningList } from './warnings.js';
 
 /** @typedef {{ target: HTMLInputElement }} InputEvent */
 
+/**
+ * Returns a step's commands as one line. A lesson made from a run waits to the microsecond, which is rounded here.
+ * @param {string} code
+ */
+const summaryOf = (code) =>
+  code
+    .trim()
+    .replace(/^until (\d+\.\d{3,}) s$/gm, (_, time) => `until ${seconds(Number(time) * 1_000_000)}`)
+    .replaceAll('\n', '; ');
+
 export class Editor {
-  #dialog = el('dialog', { className: 'teaching', 'aria-labelledby': 'editor-title' });
+  #dialog = new Dialog('lesson-editor', { isBusy: () => myLessons.unsaved.has(this.#id) });
   #status = el('p', { className: 'error', 'aria-live': 'assertive' });
   #warnings = el('details', { className: 'warnings', hidden: true });
   #app;
@@ -45,7 +56,6 @@ export class Editor {
     this.#play = play;
     this.#app = app;
     this.#lessons = lessons;
-    document.body.append(this.#dialog);
   }
 
   async openRun() {
@@ -67,7 +77,6 @@ export class Editor {
     this.#markdown = myLessons.get(id)?.markdown ?? '';
     this.#draw(outlineOf(this.#markdown).length === 0);
     this.#resetStatus();
-    this.#dialog.showModal();
     this.#listWarnings();
   }
 
@@ -88,18 +97,19 @@ export class Editor {
   #draw(showsSource) {
     const text = words.myLessons;
     this.#showsSource = showsSource;
-    render(nothing, this.#dialog); // The fields are not redrawn while typing, so their bound values are stale.
-    render(
-      html`<h2 id="editor-title">${text.editor}</h2>
-      <p class="hint">${text.stored} ${storageMayExpire() ? text.mayExpire : nothing}</p>
-      <div class="content">${showsSource ? this.#source() : this.#captions()}</div>${this.#warnings}${this.#status}
-      <div class="group">${way(text.play, () => this.#start(), 'primary')}
+    // The fields are not redrawn while typing, so their bound values are stale.
+    this.#dialog.render({ title: '', body: nothing });
+    this.#dialog.render({
+      title: text.editor,
+      body: html`<p class="hint">${text.stored} ${storageMayExpire() ? text.mayExpire : nothing}</p>
+        ${this.#warnings}${showsSource ? this.#source() : this.#captions()}`,
+      footer: html`${this.#status}${way(text.play, () => this.#start(), 'primary')}
         ${way(words.share.saveMarkdown, () => this.#download())}${way(text.share, () => this.#share())}
         ${way(showsSource ? text.editCaptions : text.editSource, () => this.#draw(!showsSource))}
-        ${way(text.delete, () => this.#delete())}${way(words.course.close, () => this.#dialog.close())}</div>`,
-      this.#dialog,
-    );
-    (this.#dialog.querySelector('textarea') ?? this.#dialog.querySelector('input'))?.focus();
+        ${way(text.delete, () => this.#delete())}`,
+    });
+    this.#dialog.open();
+    /** @type {HTMLElement | null} */ (this.#dialog.element.querySelector('textarea, input'))?.focus();
   }
 
   #captions() {
@@ -112,7 +122,7 @@ export class Editor {
       return html`<div class="field">
         <label for="caption-${index}">${index ? words.myLessons.step(index) : words.myLessons.name}</label>
         <input id="caption-${index}" maxlength=${MAX_CAPTION} .value=${text} @input=${onInput}>
-        <code class="hint">${code.trim().replaceAll('\n', '; ')}</code></div>`;
+        <code class="hint">${summaryOf(code)}</code></div>`;
     });
   }
 
@@ -123,9 +133,9 @@ export class Editor {
       this.#store(withAttachments(typed, images));
       if (typed !== target.value) this.#storeImages().catch((error) => this.#report(error));
     };
-    return html`<textarea aria-label="Markdown" rows="16" spellcheck="false" .value=${markdown}
-      @input=${onInput}></textarea>
-      <p class="hint">${words.myLessons.syntax(bytes(MAX_LESSON_BYTES))}</p>`;
+    return html`<div class="field"><textarea aria-label="Markdown" aria-describedby="lesson-syntax" rows="16"
+      spellcheck="false" .value=${markdown} @input=${onInput}></textarea>
+      <p class="hint" id="lesson-syntax">${words.myLessons.syntax(bytes(MAX_LESSON_BYTES))}</p></div>`;
   }
 
   /** @param {string} markdown */
@@ -188,10 +198,10 @@ export class Editor {
     this.#status.textContent = /** @type {Error} */ (error).message;
     if (!(error instanceof LessonError)) return;
     const caption = outlineOf(this.#markdown).findIndex(({ line }) => line === error.line);
-    if (!this.#showsSource && caption >= 0) return this.#dialog.querySelectorAll('input')[caption].focus();
+    if (!this.#showsSource && caption >= 0) return this.#dialog.element.querySelectorAll('input')[caption].focus();
     if (!this.#showsSource) this.#draw(true);
     const upToMistake = this.#markdown.split('\n', error.line).join('\n');
-    const source = /** @type {HTMLTextAreaElement} */ (this.#dialog.querySelector('textarea'));
+    const source = /** @type {HTMLTextAreaElement} */ (this.#dialog.element.querySelector('textarea'));
     source.focus();
     source.setSelectionRange(upToMistake.lastIndexOf('\n') + 1, upToMistake.length);
     source.scrollTop = (source.scrollHeight * error.line) / source.value.split('\n').length - source.clientHeight / 2;

@@ -1,6 +1,6 @@
 /** The dialog in which a teacher picks, edits, starts, shares and prints a course plan. */
-import { el } from '../../ui/dom.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { Dialog } from '../../ui/dialog.js';
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { COURSE } from '../course.js';
 import { minutesOf, titleOf } from '../custom/outline.js';
@@ -28,7 +28,8 @@ function summaryOf(item) {
 const refreshed = (item) => (typeof item === 'string' || !item.id ? item : { ...item, ...myLessons.get(item.id) });
 
 export class Planner {
-  #dialog = el('dialog', { className: 'teaching', 'aria-labelledby': 'planner-title' });
+  /** Closing discards the handouts, whether they are ready or not. */
+  #dialog = new Dialog('planner', { isBusy: () => this.#progress !== '', onClose: () => this.#printing.abort() });
   #app;
   #lessons;
   #id = '50';
@@ -45,13 +46,11 @@ export class Planner {
   constructor(app, lessons) {
     this.#app = app;
     this.#lessons = lessons;
-    this.#dialog.addEventListener('close', () => this.#printing.abort());
-    document.body.append(this.#dialog);
   }
 
   open() {
     this.#select(this.#plans.some(({ id }) => id === 'playing') ? 'playing' : this.#id);
-    this.#dialog.showModal();
+    this.#dialog.open();
   }
 
   /** Includes what is playing, if that came from a link or is one of the user's lessons. */
@@ -95,35 +94,35 @@ export class Planner {
     const isOwn = myPlans.get(id) !== undefined;
     const minutes = lessons.reduce((sum, item) => sum + summaryOf(item).minutes, 0);
     const available = [...myLessons.entries, ...COURSE.map((lesson) => lesson.id)];
-    const add = () => this.#edit({ lessons: [...lessons, available[this.#list('plan-add').selectedIndex]] });
+    const add = () => {
+      this.#edit({ lessons: [...lessons, available[this.#list('plan-add').selectedIndex]] });
+      this.#dialog.element.querySelector('li:last-child')?.scrollIntoView({ block: 'nearest' });
+    };
     const rename = (/** @type {InputEvent} */ { target }) => this.#edit({ name: target.value.trim() || text.untitled });
     const isEmpty = lessons.length === 0;
-    render(
-      html`<h2 id="planner-title">${text.title}</h2>
-      <div class="group fields"><div class="field"><label for="plan">${text.plan}</label>
+    const status = this.#error || this.#progress || text.total(lessons.length, minutes);
+    const body = html`<div class="group fields"><div class="field"><label for="plan">${text.plan}</label>
         <select id="plan" @change=${(/** @type {InputEvent} */ { target }) => this.#select(target.value)}>
           ${this.#plans.map((plan) => html`<option value=${plan.id}>${plan.name}</option>`)}</select></div>
         <div class="field" ?hidden=${!isOwn}><label for="plan-name">${words.myLessons.name}</label>
           <input id="plan-name" maxlength="80" .value=${name} @change=${rename}></div>
         ${way(text.create, () => this.#select(myPlans.save({ name: text.untitled, lessons: [] })))}
         ${isOwn ? way(words.myLessons.delete, () => this.#delete()) : nothing}</div>
-      <ol class="content">${lessons.map((_, index) => this.#row(lessons, index))}</ol>
-      <div class="group fields"><div class="field"><label for="plan-add">${text.lesson}</label>
+      <ol>${lessons.map((_, index) => this.#row(lessons, index))}</ol>`;
+    const footer = html`<div class="group fields"><div class="field"><label for="plan-add">${text.lesson}</label>
         <select id="plan-add">${available.map((item) => html`<option>${summaryOf(item).name}</option>`)}</select></div>
         ${way(text.add, add)}</div>
-      <p aria-live="polite" class=${this.#error ? 'error' : 'hint'}>
-        ${this.#error || this.#progress || text.total(lessons.length, minutes)}</p>
-      <div class="group">${way(text.start, () => this.#withPlan((plan) => this.#start(plan)), 'primary', isEmpty)}
-        ${way(words.myLessons.share, () => this.#withPlan((plan) => this.#share(plan)), '', isEmpty)}
-        ${this.#printButtons(isEmpty)}${way(words.course.close, () => this.#dialog.close())}</div>`,
-      this.#dialog,
-    );
+      ${way(text.start, () => this.#withPlan((plan) => this.#start(plan)), 'primary', isEmpty)}
+      ${way(words.myLessons.share, () => this.#withPlan((plan) => this.#share(plan)), '', isEmpty)}
+      ${this.#printButtons(isEmpty)}
+      <p aria-live="polite" class=${this.#error ? 'error' : 'hint'}>${status}</p>`;
+    this.#dialog.render({ title: text.title, body, footer });
     this.#list('plan').value = id;
   }
 
   /** @param {string} id */
   #list(id) {
-    return /** @type {HTMLSelectElement} */ (this.#dialog.querySelector(`#${id}`));
+    return /** @type {HTMLSelectElement} */ (this.#dialog.element.querySelector(`#${id}`));
   }
 
   /**
@@ -136,13 +135,13 @@ export class Planner {
     const button = (/** @type {'up' | 'down' | 'remove'} */ action, /** @type {string} */ sign, to = index) => {
       const onClick = () => {
         this.#edit({ lessons: action === 'remove' ? others : others.toSpliced(to, 0, lessons[index]) });
-        const moved = this.#dialog.querySelector(`li:nth-child(${to + 1}) [name=${action}]:enabled`);
+        const moved = this.#dialog.element.querySelector(`li:nth-child(${to + 1}) [name=${action}]:enabled`);
         /** @type {HTMLElement} */ (moved ?? this.#list('plan-add')).focus();
       };
       return html`<button type="button" class="button small" name=${action} aria-label="${words.plans[action]}: ${name}"
         ?disabled=${to < 0 || to >= lessons.length} @click=${onClick}>${sign}</button>`;
     };
-    return html`<li><span>${index + 1}. ${name}</span><small class="hint">${words.course.minutes(minutes)}</small>
+    return html`<li><span>${index + 1}. ${name}</span><span class="hint">${words.course.minutes(minutes)}</span>
       ${button('up', '↑', index - 1)}${button('down', '↓', index + 1)}${button('remove', '×')}</li>`;
   }
 

@@ -1,8 +1,9 @@
 /** The page of its own on which a cluster is described and answered: what was read at the left, what it comes to at the right. */
 import { addressWith, leaveDialog, pushDialog, writeHash } from '../../session/address.js';
 import { copyText } from '../../ui/clipboard.js';
+import { Dialog } from '../../ui/dialog.js';
 import { el } from '../../ui/dom.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { inLanguage } from '../../ui/language.js';
 import { count, translated, words } from '../../words/words.js';
 import { MAX_NODES, MIN_NODES, USUAL, addressOf, commandOf, dependenciesOf, readAddress } from './address.js';
@@ -30,7 +31,7 @@ const holdOn = ({ currentTarget, pointerId }) => /** @type {Element} */ (current
 
 export class Panel {
   #app;
-  #dialog = el('dialog', { id: 'cluster', 'aria-labelledby': 'cluster-title' });
+  #dialog = new Dialog('cluster', { size: 'full' });
   /** @type {Asked} */
   #asked = { ...USUAL };
   /** What is wrong with what was asked. @type {Problem | null} */
@@ -55,14 +56,13 @@ export class Panel {
   /** @param {App} app */
   constructor(app) {
     this.#app = app;
-    document.body.append(this.#dialog);
-    this.#dialog.addEventListener('close', () => {
+    this.#dialog.element.addEventListener('close', () => {
       for (const asking of [this.#asking, this.#kept]) asking?.stop();
       leaveDialog(app.session.activity.hash?.() ?? '');
       this.#save();
     });
-    this.#dialog.addEventListener('dragover', (event) => event.preventDefault());
-    this.#dialog.addEventListener('drop', (event) => {
+    this.#dialog.element.addEventListener('dragover', (event) => event.preventDefault());
+    this.#dialog.element.addEventListener('drop', (event) => {
       if (!event.dataTransfer?.files.length) return;
       event.preventDefault();
       event.stopPropagation();
@@ -86,7 +86,7 @@ export class Panel {
     pushDialog('cluster');
     this.#app.session.pause();
     this.#ask(source?.asked ?? {});
-    if (!this.#dialog.open) this.#dialog.showModal();
+    this.#dialog.open();
     if (!source) return;
     this.#restored = session?.provenance ?? null;
     this.#isOutdated = source.isOutdated || Boolean(session?.isOutdated);
@@ -172,7 +172,7 @@ export class Panel {
       question: addressOf(this.#asking, this.#kept),
       provenance: this.#provenance(this.#asking),
       isOutdated: this.#isOutdated,
-      openAt: this.#dialog.open ? location.hash : null,
+      openAt: this.#dialog.isOpen ? location.hash : null,
     });
   }
 
@@ -209,16 +209,13 @@ export class Panel {
   }
 
   #draw() {
-    const say = words.mine;
-    render(html`<section class="given"><h2 id="cluster-title" tabindex="-1" autofocus>${this.#title()}</h2>
-        ${this.#paste()}${this.#lines()}${this.#rest()}</section>
-      <section class="told" aria-live="polite">${this.#told()}</section>
-      <button type="button" class="button close" @click=${() => this.#dialog.close()}>${say.close}</button>`, this.#dialog);
+    const body = html`<section class="given">${this.#paste()}${this.#lines()}${this.#rest()}</section>
+      <section class="told" aria-live="polite">${this.#told()}</section>`;
+    this.#dialog.render({ title: [words.mine.title, this.#product].filter(Boolean).join(': '), body });
   }
 
-  #title() {
-    const known = this.#choices.products.find(({ name }) => name === this.#step?.product);
-    return known ? known.label : words.mine.title;
+  get #product() {
+    return this.#choices.products.find(({ name }) => name === this.#step?.product)?.label ?? '';
   }
 
   #paste() {
@@ -236,8 +233,9 @@ export class Panel {
     };
     return html`<details ?open=${!this.#step || this.#writes}><summary>${this.#step ? say.change : say.paste}</summary>
       <textarea aria-label=${say.settings} placeholder=${say.example} spellcheck="false" .value=${text} @input=${typed}></textarea>
-      <p class="hint"><button type="button" class="button plain" @click=${pick}>${say.openFiles}</button> ${files.filter(({ skipped }) => !skipped).map(({ name }) => name).join(', ')}</p>
-      <p class="hint">${say.usual} ${this.#choices.products.map(({ name, label }) => html`<button type="button" class="button plain" @click=${() => this.#ask({ text: '', product: name })}>${label}</button> `)}</p></details>`;
+      <p class="hint"><button type="button" class="link" @click=${pick}>${say.openFiles}</button> ${files.filter(({ skipped }) => !skipped).map(({ name }) => name).join(', ')}</p>
+      <p class="hint">${say.usual}</p>
+      <div class="group">${this.#choices.products.map(({ name, label }) => html`<button type="button" class="button small" @click=${() => this.#ask({ text: '', product: name })}>${label}</button>`)}</div></details>`;
   }
 
   #lines() {
@@ -249,7 +247,7 @@ export class Panel {
     return html`<ul class="lines">${lines.map((line) => html`<li class=${line.fate}><code>${line.key}${line.value === null ? '' : `: ${line.value}`}</code><span>${fate(line)}</span>
         ${line.near ? html`<em>${say.near(line.near)}</em>` : nothing}</li>`)}</ul>
       ${others > 0 ? html`<p class="hint">${say.others(count(others))}</p>` : nothing}
-      ${Object.keys(own).length > 0 ? html`<h3>${say.own(this.#title())}</h3><ul class="lines own">${Object.entries(own).map(([knob, value]) => html`<li><code>${knob}: ${value}</code></li>`)}</ul>` : nothing}`;
+      ${Object.keys(own).length > 0 ? html`<h3>${say.own(this.#product)}</h3><ul class="lines own">${Object.entries(own).map(([knob, value]) => html`<li><code>${knob}: ${value}</code></li>`)}</ul>` : nothing}`;
   }
 
   /** What no file holds. */
@@ -283,7 +281,7 @@ export class Panel {
       choose: (/** @type {string} */ product) => {
         this.#ask({ product });
         // The pressed button is about to disappear.
-        this.#dialog.querySelector('h2')?.focus({ preventScroll: true });
+        this.#dialog.element.querySelector('h2')?.focus({ preventScroll: true });
       },
     };
     if (this.#problem) return refusalView(this.#problem, products);

@@ -1,35 +1,55 @@
-/** The help: what one sees, what one can do, what is simplified. */
-import { el } from '../../ui/dom.js';
+/** The Help dialog: gestures and tools, keys, URL parameters, and how the simulation works. */
+import { Dialog } from '../../ui/dialog.js';
 import { HIDEABLE } from '../../ui/look.js';
-import { keySign, named } from '../../ui/ui.js';
-import { html, render } from '../../vendor/lit-html-3.3.3.js';
-import { words } from '../../words/words.js';
+import { named } from '../../ui/ui.js';
+import { html } from '../../vendor/lit-html-3.3.3.js';
+import { AVAILABLE_LANGUAGES, words } from '../../words/words.js';
+import { basics } from './basics.js';
+import { keyGroups } from './keys.js';
 
-/** @param {import('../../app.js').App} app */
-const keysOf = (app) => Object.entries(app.gate.actions).filter(([, { keys }]) => keys).map(([name, { keys = [] }]) => html`<dt><kbd>${keySign(keys[0])}</kbd></dt><dd>${named(app, name)[1]}</dd>`);
+/** @param {unknown[][]} rows A term and its explanation each. */
+const definitions = (rows) =>
+  html`<dl class="definitions">${rows.map(([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`)}</dl>`;
+
+function parameters() {
+  const text = words.help.parameters;
+  const rows = [
+    ['?protocol=swim&nodes=50', text.run],
+    ['?lesson=four-nodes', text.lesson],
+    ['?present', text.present],
+    ['?embed', text.embed],
+    ['?only=inject,kill', text.only],
+    ['?lock=fanout,loss', text.lock],
+    ['?hide=deck,timeline', text.hide(HIDEABLE.join(', '))],
+    ['?theme=dark', text.theme],
+    ['?text=1.5', text.text],
+    ['?lang=de', text.lang(Object.keys(AVAILABLE_LANGUAGES).join(', '))],
+  ].map(([example, effect]) => [html`<code>${example}</code>`, effect]);
+  return html`<p>${words.help.parametersAbout}</p>${definitions(rows)}`;
+}
+
+function model() {
+  const text = words.help;
+  return definitions([
+    [text.reading, text.question],
+    [text.zooming, text.zoom],
+    [text.rewinding, text.timeline],
+    [text.simplified, text.ofTruth],
+  ]);
+}
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  const dialog = el('dialog', { id: 'help', 'aria-labelledby': 'help-title' });
-  document.body.append(dialog);
-  return {
-    actions: {
-      help: {
-        keys: ['?'],
-        needs: 'nothing',
-        place: 'more',
-        act() {
-          const { title, pointing, gestures, around, paragraphs, keys, address, inAddress, simplified, ofTruth } = words.help;
-          render(html`<h2 id="help-title" tabindex="-1" autofocus>${title}</h2>
-            <section><h3>${pointing}</h3>${gestures.map((text) => html`<p>${text}</p>`)}</section>
-            <section><h3>${around}</h3>${paragraphs.map((text) => html`<p>${text}</p>`)}</section>
-            <h3>${keys}</h3><dl>${keysOf(app)}</dl>
-            <h3>${address}</h3><p>${inAddress(HIDEABLE)}</p>
-            <h3>${simplified}</h3><p>${ofTruth}</p>
-            <button type="button" class="button" @click=${() => dialog.close()}>${words.notice.close}</button>`, dialog);
-          dialog.showModal();
-        },
-      },
-    },
-  };
+  const dialog = new Dialog('help', { size: 'wide' });
+  /** @type {Record<string, () => unknown>} */
+  const panels = { basics: () => basics(app, dialog), keys: () => keyGroups(app), address: parameters, model };
+
+  /** @param {string} selected */
+  function show(selected) {
+    const tabs = { labels: words.help.tabs, selected, select: show };
+    dialog.render({ title: named(app, 'help')[0], tabs, body: panels[selected]() });
+    dialog.open();
+  }
+
+  return { actions: { help: { keys: ['?'], needs: 'nothing', place: 'more', act: () => show('basics') } } };
 };

@@ -1,6 +1,6 @@
 /** Thirty links, and who passed what: each program is run again here. */
-import { el } from '../../ui/dom.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { Dialog } from '../../ui/dialog.js';
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { explanation } from './results.js';
 import { RUNS, Trials } from './trials.js';
@@ -19,7 +19,7 @@ function totalOf(verdicts) {
 const isDone = ({ total, problem }) => Boolean(total || problem);
 
 export class Classroom {
-  #dialog = el('dialog', { id: 'classroom', 'aria-labelledby': 'classroom-title' });
+  #dialog = new Dialog('classroom', { isBusy: () => !this.#interrupted && !this.#results.every(isDone), onClose: () => this.#interrupt() });
   #trials;
   #challenges;
   /** @type {Result[]} */
@@ -30,13 +30,11 @@ export class Classroom {
   constructor(app, challenges) {
     this.#trials = new Trials(app.pool);
     this.#challenges = challenges;
-    document.body.append(this.#dialog);
-    this.#dialog.addEventListener('close', () => this.#interrupt());
   }
 
   open() {
     this.#paint();
-    this.#dialog.showModal();
+    this.#dialog.open();
   }
 
   /** A line is a link, and before it whose it is. @param {string} text @param {number} [seed] */
@@ -98,7 +96,7 @@ export class Classroom {
       const { who, challenge, verdicts, problem, total } = result;
       const missing = verdicts.length > 0 ? words.program.unfinished : words.program.notGraded;
       const score = this.#interrupted && !isDone(result) ? missing : total;
-      return html`<dt>${who}</dt><dd>${challenge} <b>${score}</b><ul>${verdicts.map(cell)}</ul>${problem}</dd>`;
+      return html`<div><dt>${who}</dt><dd>${challenge} <b>${score}</b><ul>${verdicts.map(cell)}</ul>${problem}</dd></div>`;
     };
     const notice = words.program.interrupted(this.#results.filter(isDone).length, this.#results.length);
     const submit = (/** @type {SubmitEvent} */ event) => {
@@ -106,12 +104,13 @@ export class Classroom {
       const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
       this.#check(String(form.get('links')), form.get('seed') ? Number(form.get('seed')) : undefined);
     };
-    render(html`<h2 id="classroom-title" tabindex="-1" autofocus>${classroom}</h2>
-      <form @submit=${submit}><label>${links}<textarea name="links" rows="5" required></textarea></label>
-        <label>${words.program.seed} <input name="seed" type="number" min="0" max="4294967295"></label>
-        <button class="button primary">${check}</button></form>
+    const body = html`<form @submit=${submit}>
+        <div class="field"><label for="classroom-links">${links}</label><textarea id="classroom-links" name="links" rows="5" required></textarea></div>
+        <div class="group fields"><div class="field"><label for="classroom-seed">${words.program.seed}</label>
+          <input id="classroom-seed" name="seed" type="number" min="0" max="4294967295"></div>
+          <button class="button primary">${check}</button></div></form>
       ${this.#interrupted ? html`<p role="alert" class="error">${notice}</p>` : nothing}
-      <dl>${this.#results.map(row)}</dl>
-      <button type="button" class="button" @click=${() => this.#dialog.close()}>${words.notice.close}</button>`, this.#dialog);
+      <dl class="definitions">${this.#results.map(row)}</dl>`;
+    this.#dialog.render({ title: classroom, body });
   }
 }

@@ -53,9 +53,10 @@ export class Embed {
         ${TARGETS.map((one) => this.#targetChoice(one))}
         ${subject.isRun ? this.#startChoice() : nothing}
       </fieldset>
-      ${target === 'site' ? nothing : html`<p class="hint">${text.embedHint(file)} ${text.toolHints[target]}</p>`}
+      ${target === 'site' ? nothing : html`<p class="hint" id="share-frame-hint">${text.embedHint(file)} ${text.toolHints[target]}</p>`}
       <div class="field"><label for="share-frame">${text.frame}</label>
         <textarea id="share-frame" rows="3" readonly .value=${code}
+          aria-describedby=${target === 'site' ? 'share-advice' : 'share-frame-hint'}
           @focus=${(/** @type {{ target: HTMLTextAreaElement }} */ { target }) => target.select()}></textarea></div>
       <div class="group">${copyButton(code)}${this.isForSlides && copy ? saveButton : nothing}</div>`;
   }

@@ -11,14 +11,20 @@ const LENGTH = { min: 2, max: 60 };
 /** The default range of a run that has hardly started. */
 const MIN_ROUNDS = 5;
 
+/**
+ * Rounds a time for its field. A clip keeps the exact time, so that it ends where its step or run does.
+ * @param {number} us
+ */
+const timeOf = (us) => ({ us, text: String(Number((us / SECOND_US).toFixed(us < SECOND_US ? 2 : 1))) });
+
 export class FigureExport {
   #app;
   #redraw;
   /** @type {import('../../views/slides/types.js').SlideFigure[]} */
   #figures = [];
   #index = 0;
-  /** In seconds, as typed. */
-  #range = { from: '', to: '' };
+  /** Each end as shown, in seconds, and exactly, in microseconds. */
+  #range = { from: timeOf(0), to: timeOf(0) };
   #fileName = '';
   #error = '';
   #progress = 0;
@@ -44,7 +50,11 @@ export class FigureExport {
     const start = acts[0]?.at ?? 0;
     const end = Math.max(shown.now, start + MIN_ROUNDS * shown.interval);
     const { from, to } = this.#figure.clip ?? { from: start, to: end };
-    this.#range = { from: String(from / SECOND_US), to: String(to / SECOND_US) };
+    this.#range = { from: timeOf(from), to: timeOf(to) };
+  }
+
+  get isRecording() {
+    return this.#recording !== null;
   }
 
   cancel() {
@@ -68,25 +78,29 @@ export class FigureExport {
     const button = (
       /** @type {string} */ label,
       /** @type {false | undefined | (() => Promise<Blob | null>)} */ make,
+      look = '',
     ) =>
-      html`<button type="button" class="button" ?disabled=${!make} @click=${() => make && this.#save(make)}>${label}</button>`;
+      html`<button type="button" class="button ${look}" ?disabled=${!make} @click=${() => make && this.#save(make)}>${label}</button>`;
     const videoLabel = this.#recording ? text.cancelVideo(percent(this.#progress)) : text.video;
-    return html`<h3>${text.figures}</h3>
-      <div class="group fields"><div class="field"><label for="share-figure">${text.figure}</label>
+    return html`<div class="field"><label for="share-figure">${text.figure}</label>
         <select id="share-figure" @change=${onSelect}>${this.#figures.map(({ label }) => html`<option>${label}</option>`)}</select></div>
-        ${button(text.png, () => this.#png())}${button(text.svg, svg && (() => svg(app, title(app))))}</div>
-      <div class="group fields">${this.#timeField('from')}${this.#timeField('to')}
-        ${button(videoLabel, () => this.#toggleRecording())}</div>
+      <section><h3>${text.picture}</h3>
+        <div class="group">${button(text.png, () => this.#png(), 'primary')}${button(text.svg, svg && (() => svg(app, title(app))))}</div>
+        <p class="hint">${text.aboutPicture} ${svg ? nothing : text.noSvg}</p></section>
+      <section><h3>${text.clip}</h3>
+        <div class="group fields">${this.#timeField('from')}${this.#timeField('to')}
+          ${button(videoLabel, () => this.#toggleRecording())}</div>
+        <p class="hint">${text.aboutClip}</p></section>
       ${this.#error ? html`<p class="error" role="alert">${this.#error}</p>` : nothing}`;
   }
 
   /** @param {'from' | 'to'} end */
   #timeField(end) {
     const onChange = (/** @type {{ target: HTMLInputElement }} */ { target }) => {
-      this.#range[end] = target.value;
+      this.#range[end] = { us: Math.round(Number.parseFloat(target.value) * SECOND_US), text: target.value };
     };
     return html`<div class="field"><label for="share-${end}">${words.share[end]}</label>
-      <input id="share-${end}" type="number" min="0" step="any" .value=${this.#range[end]} @change=${onChange}></div>`;
+      <input id="share-${end}" type="number" min="0" step="any" .value=${this.#range[end].text} @change=${onChange}></div>`;
   }
 
   /** @param {() => Promise<Blob | null>} make */
@@ -114,9 +128,8 @@ export class FigureExport {
       this.cancel();
       return null;
     }
-    const [from, to] = [this.#range.from, this.#range.to].map((time) =>
-      Math.round(Number.parseFloat(time) * SECOND_US),
-    );
+    const from = this.#range.from.us;
+    const to = this.#range.to.us;
     if (!videoType()) throw new Error(words.share.noVideo);
     if (!(from >= 0 && from < to && Number.isSafeInteger(to))) throw new Error(words.share.badRange);
     const { clip } = this.#figure;

@@ -1,5 +1,4 @@
 /** A run travels: as a link, as a code to scan, as a file; and what arrives so is shown. */
-import { el } from '../../ui/dom.js';
 import { failLoad, OnDemand } from '../../ui/on-demand.js';
 import { percent, translated, words } from '../../words/words.js';
 import { standingOf, unpack } from '../../session/link.js';
@@ -46,9 +45,7 @@ function explainMismatch(corrections) {
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  const dialog = el('dialog', { id: 'share', 'aria-labelledby': 'share-title' });
-  document.body.append(dialog);
-  const share = new OnDemand(() => import('./share.js'), ({ Share }) => new Share(dialog, app));
+  const share = new OnDemand(() => import('./share.js'), ({ Share }) => new Share(app));
   /**
    * @param {string | null} text
    * @param {AbortSignal} signal
@@ -56,7 +53,7 @@ export default (app) => {
    */
   async function openLinked(text, signal, hasLines) {
     if (text === null || signal.aborted) return false;
-    dialog.close();
+    share.value?.close();
     await openText(app, text, { signal, keepAddress: true }, hasLines);
     return true;
   }

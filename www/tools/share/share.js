@@ -1,10 +1,11 @@
 /** The share dialog: a run, lesson or plan as a link, as a code to scan and as a file; what is on screen as pictures and tables. */
 import { copyText } from '../../ui/clipboard.js';
+import { Dialog } from '../../ui/dialog.js';
 import { save, textFile } from '../../ui/files.js';
 import { browserStorage } from '../../ui/storage.js';
 import { named } from '../../ui/ui.js';
 import { generate } from '../../vendor/lean-qr-2.7.4.esm.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { imageIdsIn, inlineImages, loadImages } from '../../views/slides/image-store.js';
 import { seconds, words } from '../../words/words.js';
 import { self } from './copies.js';
@@ -23,8 +24,9 @@ const BUTTONS = Object.freeze(['inject', 'kill', 'restart', 'partition', 'antiEn
 const SHOWN = Object.freeze(/** @type {const} */ (['page', 'present', 'embed']));
 
 export class Share {
-  #dialog;
+  #dialog = new Dialog('share', { isBusy: () => this.#figures.isRecording, onClose: () => this.#figures.cancel() });
   #app;
+  #tab = 'send';
   /** Where the page stands for others; from disk, that is where somebody said. */
   #address = location.protocol === 'file:' ? (browserStorage.get(ADDRESS) ?? '') : location.href;
   /** @type {import('./shape.js').Shape} */
@@ -42,12 +44,14 @@ export class Share {
   #images = [];
   #hasImages = false;
 
-  /** @param {HTMLDialogElement} dialog @param {App} app */
-  constructor(dialog, app) {
-    this.#dialog = dialog;
+  /** @param {App} app */
+  constructor(app) {
     this.#app = app;
     this.#figures = new FigureExport(app, () => this.#draw());
-    dialog.addEventListener('close', () => this.#figures.cancel());
+  }
+
+  close() {
+    this.#dialog.close();
   }
 
   /** @param {Shared | null} [shared]  Default: the lesson step or the run on screen. */
@@ -63,9 +67,11 @@ export class Share {
     this.#hasImages = imageIdsIn(plan).length > 0;
     this.#images = await loadImages(plan);
     await this.#figures.load(this.#shared.fileName);
-    render(nothing, this.#dialog); // Resets the fields.
+    this.#tab = 'send';
+    this.#copied = '';
+    this.#dialog.render({ title: '', body: nothing }); // Resets the fields.
     this.#draw();
-    this.#dialog.showModal();
+    this.#dialog.open();
   }
 
   get #hash() {
@@ -82,31 +88,56 @@ export class Share {
   #draw() {
     const say = words.share;
     const link = this.#link;
-    const { kind, about } = this.#shared;
-    const needsLink = this.#shape.show !== 'embed' || !this.#embed.isForSlides;
-    const scans = needsLink && link !== '' && link.length <= LONGEST_CODE && !link.startsWith('file:');
-    render(html`<h2 id="share-title">${say.titles[kind]}</h2>
-      <div class="share">
-        <canvas class="code" role="img" aria-label=${say.code} ?hidden=${!scans}></canvas>
-        <div>
-          <p>${about}</p>
-          ${this.#leadsWithPage ? html`<div class="group">${this.#savePageButton('button primary')}</div>` : nothing}
-          ${this.#showField()}
-          ${this.#shape.show === 'embed' ? this.#copyFields(link) : nothing}
-          <div ?hidden=${!needsLink}>
-            ${location.protocol === 'file:' ? this.#addressField() : nothing}
-            <div ?hidden=${this.#offersFile}>${field('share-link', say.link, html`<input id="share-link" type="text" readonly .value=${link} @focus=${selectAll}>`)}</div>
-            <p class="hint">${this.#advice(link, scans)}</p>
-          </div>
-          ${this.#shape.show === 'embed' ? nothing : this.#copyFields(link)}
-          ${this.#shapeFields()}
-          ${this.#files()}
-          <output class="digest" aria-live="off" aria-label=${say.digest} ?hidden=${kind !== 'run'}>${say.thisRun(this.#digest)}</output>
+    const { kind } = this.#shared;
+    const hasRun = kind === 'run' || kind === 'step';
+    const scans = this.#needsLink && link !== '' && link.length <= LONGEST_CODE && !link.startsWith('file:');
+    const select = (/** @type {string} */ tab) => {
+      this.#tab = tab;
+      this.#draw();
+    };
+    // Hidden tabs stay in the page, so that they keep what was typed or unfolded.
+    const panel = (/** @type {string} */ tab, /** @type {unknown} */ content) =>
+      html`<div class="share" ?hidden=${tab !== this.#tab}>${content}</div>`;
+    this.#dialog.render({
+      title: say.titles[kind],
+      tabs: hasRun ? { labels: say.tabs, selected: this.#tab, select } : undefined,
+      body: html`${panel('send', this.#send(link, scans))}
+        ${hasRun ? [panel('figure', this.#figures.template()), panel('data', this.#data())] : nothing}`,
+    });
+    const code = /** @type {HTMLCanvasElement} */ (this.#dialog.element.querySelector('.code'));
+    if (scans) generate(link).toCanvas(code);
+  }
+
+  get #needsLink() {
+    return this.#shape.show !== 'embed' || !this.#embed.isForSlides;
+  }
+
+  /** @param {string} link @param {boolean} scans */
+  #send(link, scans) {
+    const say = words.share;
+    const asLink = html`<section><h3>${say.asLink}</h3>
+        ${this.#showField()}
+        ${this.#shape.show === 'embed' ? this.#embedFields(link) : nothing}
+        <div ?hidden=${!this.#needsLink}>
+          ${location.protocol === 'file:' ? this.#addressField() : nothing}
+          ${this.#linkField(link)}
+          <p class="hint" id="share-advice">${this.#advice(link, scans)}</p>
+          ${this.#offersFile ? this.#saveButton() : nothing}
         </div>
-      </div>
-      <div class="group foot"><button type="button" class="button" @click=${() => this.#dialog.close()}>${words.notice.close}</button></div>`, this.#dialog);
-    const code = this.#dialog.querySelector('canvas');
-    if (code && scans) generate(link).toCanvas(code);
+        ${this.#shapeFields()}</section>`;
+    const isFileFirst = this.#canSavePage && location.protocol === 'file:';
+    return html`<div class="share-send">
+      <div><p>${this.#shared.about}</p>${isFileFirst ? [this.#asFile(), asLink] : [asLink, this.#asFile()]}</div>
+      <canvas class="code" role="img" aria-label=${say.code} ?hidden=${!scans}></canvas></div>`;
+  }
+
+  /** @param {string} link */
+  #linkField(link) {
+    const say = words.share;
+    const input = html`<input id="share-link" type="text" readonly aria-describedby="share-advice" .value=${link} @focus=${selectAll}>`;
+    const copy = this.#copyButton(say.copyLink, link, 'share-link', !(this.#leadsWithPage && link.startsWith('file:')));
+    return html`<div class="group fields" ?hidden=${this.#offersFile}>${field('share-link', say.link, input)}
+      ${this.#shape.show === 'embed' ? nothing : copy}</div>`;
   }
 
   #addressField() {
@@ -133,19 +164,16 @@ export class Share {
       this.#shape = { ...this.#shape, show };
       this.#draw();
     };
-    return html`<fieldset class="shown"><legend class="unseen">${words.share.show}</legend>${SHOWN.map((one) => html`<label class="check">
+    return html`<fieldset><legend class="unseen">${words.share.show}</legend>${SHOWN.map((one) => html`<label class="check">
       <input type="radio" name="share-show" .checked=${one === this.#shape.show} @change=${() => choose(one)}>${words.share.shown[one]}</label>`)}</fieldset>`;
   }
 
   /** @param {string} link */
-  #copyFields(link) {
-    const say = words.share;
-    if (this.#offersFile) return html`<div class="group">${this.#saveButton()}</div>`;
-    if (this.#shape.show !== 'embed') return html`<div class="group">${this.#copyButton(say.copyLink, link)}</div>`;
+  #embedFields(link) {
     const { fileName } = this.#shared;
     const isRun = this.#startHash !== undefined;
     const subject = { link, hash: this.#hash, isRun, shape: this.#shape, fileName, images: this.#images };
-    return this.#embed.template(subject, (code) => this.#copyButton(say.copyFrame, code));
+    return this.#embed.template(subject, (code) => this.#copyButton(words.share.copyFrame, code, 'share-frame', true));
   }
 
   /** Whether a file takes the place of a link that would be too long. */
@@ -162,17 +190,21 @@ export class Share {
     return this.#canSavePage && location.protocol === 'file:' && this.#shape.show !== 'embed' && !this.#offersFile;
   }
 
-  /** @param {string} look */
-  #savePageButton(look) {
-    const { fileName, hash } = this.#shared;
-    const act = () => save(`${fileName}.html`, /** @type {Blob} */ (self.copy?.(hash, this.#images)));
-    return html`<button type="button" class=${look} @click=${act}>${words.share.savePage}</button>`;
+  #asFile() {
+    const say = words.share;
+    const { fileName, hash, markdown } = this.#shared;
+    const savePage = () => save(`${fileName}.html`, /** @type {Blob} */ (self.copy?.(hash, this.#images)));
+    const saveMarkdown = async () => save(`${fileName}.md`, textFile(await inlineImages(markdown ?? ''), 'text/markdown'));
+    const look = this.#leadsWithPage ? 'button primary' : 'button';
+    const page = html`<button type="button" class=${look} aria-describedby="share-page" @click=${savePage}>${say.savePage}</button>`;
+    return html`<section ?hidden=${Boolean(self.copy) && !this.#canSavePage && !markdown}><h3>${say.asFile}</h3>
+      <div class="group">${this.#canSavePage ? page : nothing}${markdown ? button(say.saveMarkdown, saveMarkdown) : nothing}</div>
+      <p class="hint" id="share-page">${this.#canSavePage ? say.aboutPage : self.copy ? '' : say.needsBuiltPage}</p></section>`;
   }
 
   #saveButton() {
     const act = () => save(`${this.#shared.fileName}.gossip`, textFile(this.#text));
-    const look = this.#offersFile ? 'button primary' : 'button';
-    return html`<button type="button" class=${look} @click=${act}>${words.share.saveRun}</button>`;
+    return html`<button type="button" class="button primary" @click=${act}>${words.share.saveRun}</button>`;
   }
 
   /** What the link lets others do. */
@@ -193,35 +225,37 @@ export class Share {
     </details>`;
   }
 
-  #files() {
+  #data() {
     const say = words.share;
-    const { kind, markdown, fileName: name } = this.#shared;
-    const hasRun = kind === 'run' || kind === 'step';
+    const { kind, fileName: name } = this.#shared;
     const chosen = (/** @type {Event} */ event) => this.#app.files.openPicked(event, 'scenario');
-    return html`<div class="group">
-        ${markdown ? button(say.saveMarkdown, async () => save(`${name}.md`, textFile(await inlineImages(markdown), 'text/markdown'))) : nothing}
-        ${hasRun && !this.#offersFile ? this.#saveButton() : nothing}
-        ${this.#canSavePage && !this.#leadsWithPage ? this.#savePageButton('button') : nothing}
-        ${hasRun ? button(say.openFile, () => /** @type {HTMLElement} */ (this.#dialog.querySelector('[type=file]')).click()) : nothing}
-        <input type="file" multiple accept=".gossip,.md,.markdown,.qmd,.txt,.csv,.tsv,.edges,.edgelist,text/plain,image/*" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}>
-      </div>
-      ${hasRun || self.copy ? nothing : html`<p class="hint">${say.needsBuiltPage}</p>`}
-      ${hasRun ? this.#figures.template() : nothing}
-      <div class="group" ?hidden=${!hasRun}>${this.#app.exports.map(({ label, ending, make }) => button(label, async () => save(`${name}${ending}`, await make())))}</div>`;
+    const pick = () => /** @type {HTMLElement} */ (this.#dialog.element.querySelector('[type=file]')).click();
+    const command = `gossip-lab replay ${name}.gossip`;
+    const input = html`<input id="share-command" type="text" readonly .value=${command} @focus=${selectAll}>`;
+    return html`<section><h3>${say.runFile}</h3>
+        <div class="group">${this.#saveButton()}${button(say.openFile, pick)}
+          <input type="file" multiple accept=".gossip,.md,.markdown,.qmd,.txt,.csv,.tsv,.edges,.edgelist,text/plain,image/*" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}></div>
+        <div class="group fields">${field('share-command', say.command, input)}${this.#copyButton(say.copyCommand, command, 'share-command')}</div>
+        <p class="hint" ?hidden=${kind !== 'run'}><output class="digest" aria-live="off" aria-label=${say.digest}>${say.thisRun(this.#digest)}</output>.
+          ${say.aboutDigest}</p></section>
+      <section><h3>${say.measurements}</h3>
+        <div class="group">${this.#app.exports.map(({ label, ending, make }) => button(label, async () => save(`${name}${ending}`, await make())))}</div></section>`;
   }
 
-  /** @param {string} label @param {string} text */
-  #copyButton(label, text) {
+  /**
+   * @param {string} label
+   * @param {string} text
+   * @param {string} fieldId The field that shows the text. It is selected if the browser refuses to copy.
+   */
+  #copyButton(label, text, fieldId, isPrimary = false) {
     const copy = async () => {
-      if (await copyText(text)) {
-        this.#copied = text;
-        this.#draw();
-      } else {
-        /** @type {HTMLElement} */ (this.#dialog.querySelector(text === this.#link ? '#share-link' : '#share-frame')).focus();
-      }
+      if (!(await copyText(text))) return document.getElementById(fieldId)?.focus();
+      this.#copied = text;
+      this.#draw();
+      this.#dialog.announce(words.share.copied);
     };
-    const look = this.#leadsWithPage && text.startsWith('file:') ? 'button' : 'button primary';
-    return html`<button type="button" class=${look} ?disabled=${!text} @click=${copy}>${text && text === this.#copied ? words.share.copied : label}</button>`;
+    return html`<button type="button" class=${isPrimary ? 'button primary' : 'button'} ?disabled=${!text}
+      aria-describedby=${fieldId === 'share-link' ? 'share-advice' : nothing} @click=${copy}>${text && text === this.#copied ? words.share.copied : label}</button>`;
   }
 }
 

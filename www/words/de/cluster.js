@@ -105,7 +105,6 @@ export default {
   copy: 'Link kopieren',
   copied: 'Kopiert',
   keep: 'Zum Vergleich behalten',
-  close: 'Schließen',
   example: 'gossip_lan {\n  probe_interval = "1s"\n}',
   places: { rack: 'ein Rack', zones: '3 Zonen', continents: '2 Kontinente' },
 };

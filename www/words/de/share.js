@@ -81,7 +81,6 @@ export default {
     editedOrOlder: 'Er wurde entweder bearbeitet oder vor diesen Korrekturen gespeichert:',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
       `Die Wiederholung (${here}) weicht vom geteilten Lauf (${there}) ab. Er wurde bearbeitet oder stammt aus einer anderen Version.`,
-    figures: 'Exportieren',
     figure: 'Abbildung für Folien',
     step: 'Dieser Schritt',
     currentView: 'Aktuelle Ansicht',

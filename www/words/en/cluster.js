@@ -103,7 +103,6 @@ export default {
   copy: 'Copy link',
   copied: 'Copied',
   keep: 'Keep for comparison',
-  close: 'Close',
   example: 'gossip_lan {\n  probe_interval = "1s"\n}',
   places: { rack: 'one rack', zones: '3 zones', continents: '2 continents' },
 };

@@ -104,7 +104,6 @@ export default {
   copy: 'Copiar enlace',
   copied: 'Copiado',
   keep: 'Guardar para comparar',
-  close: 'Cerrar',
   example: 'gossip_lan {\n  probe_interval = "1s"\n}',
   places: { rack: 'un rack', zones: '3 zonas', continents: '2 continentes' },
 };

@@ -80,7 +80,6 @@ export default {
     editedOrOlder: 'Se editó, o se guardó antes de estas correcciones:',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
       `Esta repetición (${here}) difiere de la ejecución compartida (${there}). Se editó, o viene de otra versión.`,
-    figures: 'Exportar',
     figure: 'Figura para diapositivas',
     step: 'Este paso',
     currentView: 'Vista actual',
