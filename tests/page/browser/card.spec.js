@@ -2,7 +2,17 @@
 import { readFileSync } from 'node:fs';
 import words from '../../../www/words/en.js';
 import { speedUpClock } from './clock.js';
-import { dropFile, expect, expectAccessible, expectCaption, openRun, press, selectTab, status, test } from './fixtures.js';
+import {
+  dropFile,
+  expect,
+  expectAccessible,
+  expectCaption,
+  openRun,
+  press,
+  selectTab,
+  status,
+  test,
+} from './fixtures.js';
 import { stepOf } from './lesson.js';
 import { ANY, patternOf } from './text.js';
 

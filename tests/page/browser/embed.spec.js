@@ -5,7 +5,18 @@ import { pathToFileURL } from 'node:url';
 import { slideSnippet } from '../../../www/tools/share/snippets.js';
 import words from '../../../www/words/en.js';
 import { block } from '../lessons/markdown.js';
-import { dropFile, expect, expectAccessible, lenientTest, linkTo, openRun, press, selectTab, status, test } from './fixtures.js';
+import {
+  dropFile,
+  expect,
+  expectAccessible,
+  lenientTest,
+  linkTo,
+  openRun,
+  press,
+  selectTab,
+  status,
+  test,
+} from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { variant } from './sampling.js';
 import { lessonSnippet, playLongDeck, readFrame, SLIDE_TOOLS, writeDeck, writeLongDeck } from './slide-deck.js';

@@ -15,7 +15,7 @@ export default {
     },
     tabs: { send: 'Send to students', figure: 'Picture or video', data: 'Data' },
     asFile: 'As a file',
-    aboutPage: 'Students open this one file with a double click. It needs no network.',
+    aboutPage: 'Opens with a double click, and needs no network.',
     asLink: 'As a link',
     about: (/** @type {number} */ actions, /** @type {number} */ branches, /** @type {string} */ time) =>
       `Replays this run exactly, up to ${time}: settings, seed, ${actionCount(actions)}${branches ? ` and ${branchCount(branches)}` : ''}.`,
