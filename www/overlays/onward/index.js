@@ -14,7 +14,7 @@ import { FIFTY, THOUSANDS, WHY } from './pictures.js';
 
 /** The repair is seen to its end before time stands still. */
 const SEEN_MS = 900;
-const LESSON = '#lesson=restart-node-3';
+const LESSON = '#lesson=lost';
 
 /** The same news in a bigger cluster, told as soon as it is there. @param {App} app @param {number} nodes @param {Record<string, string>} knobs */
 function bigger(app, nodes, knobs = {}) {
@@ -76,11 +76,14 @@ export default (app) => {
   let repaired = 'not yet';
   /** The simulated time of the repair. */
   let repairedAt = 0;
-  const isShown = () => typeof repaired === 'number';
+  /** Whether the exercise has just ended, so that Forward takes the first offer. */
+  const isAtEnd = () => typeof repaired === 'number';
   /** The exercise keeps the offers' room from its first screen on, so that the nodes do not move when they appear. */
   const draw = () => {
-    host.hidden = !app.isOpening || (!isShown() && app.run.shown.nodes !== Number(app.setup.nodes));
-    host.classList.toggle('reserved', !isShown());
+    // The offers outlast Play, but not a rewind to before the repair.
+    const isOffered = isAtEnd() || (repaired === 'done' && Boolean(finalRepair(app)));
+    host.hidden = !app.isOpening || (!isOffered && app.run.shown.nodes !== Number(app.setup.nodes));
+    host.classList.toggle('reserved', !isOffered);
     if (!host.hidden) render(ways(app), host);
   };
   const leave = () => {
@@ -92,7 +95,7 @@ export default (app) => {
     overrides: {
       free: {
         inject: { act: (one, nodes, word) => (nodes ? inject.act(one, nodes, word) : carry(one).then(() => inject.act(one))) },
-        forward: { act: (one) => (isShown() ? one.gate.now('repairLesson') : goForward(one)) },
+        forward: { act: (one) => (isAtEnd() ? one.gate.now('repairLesson') : goForward(one)) },
       },
     },
     actions: ACTIONS,
@@ -119,7 +122,7 @@ export default (app) => {
       const repair = app.isOpening && scene !== null ? finalRepair(app) : undefined;
       // The title's menu can end the exercise without a command, which would otherwise end the pause.
       if (repaired === Infinity && app.session.hasLeftExercise) app.session.play();
-      if (!repair && isShown()) repaired = 'not yet';
+      if (!repair && isAtEnd()) repaired = 'not yet';
       if (repair && repaired === 'not yet') {
         repaired = performance.now();
         repairedAt = repair;
