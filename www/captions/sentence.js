@@ -111,7 +111,7 @@ export class Sentence {
     this.#show(caption);
   }
 
-  /** Returns the frame's caption. */
+  /** Returns the frame's caption, and tells the stage which message it names. */
   #choose() {
     const app = this.#app;
     const { hasState, isStory } = sourceOf(app);
@@ -119,6 +119,10 @@ export class Sentence {
     this.#isStory = isStory;
     const { scene, text } = chooseCaption(app, state, performance.now() < this.#passing.until ? this.#passing.text : '');
     this.scene = scene;
+    const delivery = (text === scene.text && scene.delivery) || null;
+    // The stage has been drawn already, and a quiet frame would keep its arrows.
+    if (Boolean(delivery) !== Boolean(app.view.delivery)) frameLoop.wake();
+    app.view.delivery = delivery;
     return { text, topic: text === scene.text ? scene.topic : undefined };
   }
 

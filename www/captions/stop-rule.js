@@ -30,18 +30,27 @@ export function restartableInTime({ run: { shown }, stage }) {
 }
 
 /**
- * Says which restarted nodes have heard the rumor since the latest action, or returns ''.
+ * Returns the restarted nodes that have heard the rumor since the latest action, if any. `teller` is 0 unless one node
+ * is known to have told them.
  * @param {Run} run
  */
-export function caughtUpText({ shown, acts }) {
+export function catchUpOf({ shown, acts }) {
   const actedAt = lastActionAt(acts, shown.now);
   const caughtUp = shown.rumor?.caught_up.filter(([, at]) => at > actedAt) ?? [];
-  if (caughtUp.length === 0) return '';
+  if (caughtUp.length === 0) return undefined;
   const [[node, at]] = caughtUp;
   // The frame names only a node's first teller, and one that restarted empty hears the update twice.
   const teller = caughtUp.length === 1 && shown.heard_at[node - 1] === at ? tellerOf(shown, node) : 0;
-  const nodes = caughtUp.map(([id]) => id);
-  return words.story.caughtUp(nodes, shown.watched_name ?? '', teller);
+  return { nodes: caughtUp.map(([id]) => id), teller };
+}
+
+/**
+ * Says which nodes have caught up, or returns ''.
+ * @param {Run} run
+ */
+export function caughtUpText(run) {
+  const catchUp = catchUpOf(run);
+  return catchUp ? words.story.caughtUp(catchUp.nodes, run.shown.watched_name ?? '', catchUp.teller) : '';
 }
 
 /**

@@ -6,6 +6,7 @@ import { latestRepairText } from '../../../www/captions/exchange.js';
 import { readingMs } from '../../../www/captions/passages.js';
 import { OPENING } from '../../../www/session/opening.js';
 import { distanceToPath, pointAt } from '../../../www/stage/layout/paths.js';
+import { ARROWS } from '../../../www/stage/visual-language.js';
 import { footnote } from '../../../www/views/sequence/text.js';
 import { app, caption, open } from '../app/app.js';
 import { advance } from '../app/window.js';
@@ -19,9 +20,22 @@ const TIMEOUT_MS = 60_000;
 /** Each caption so far, with its time on screen and what a screen reader heard of it. */
 let shown = [];
 
+/** Checks that the arrow which the caption names is at least as bold as any other. */
+function checkNamedArrow() {
+  const [, to, from] = /^Node (\d) (?:heard from|caught up:) node (\d)/.exec(caption()) ?? [];
+  // A caption is painted after the stage, so its first frame was drawn without it.
+  if (!to || caption() !== shown.at(-1)?.text) return;
+  const { arrows } = app.stage.scene;
+  const boldness = ({ variant, opacity = 1 }) => ARROWS[variant].width * opacity;
+  const named = arrows.find(({ message, isCause }) => isCause && `${message.from} ${message.to}` === `${from} ${to}`);
+  assert.ok(named, `No arrow for “${caption()}”`);
+  assert.ok(boldness(named) >= Math.max(...arrows.map(boldness)), `A thin arrow for “${caption()}”`);
+}
+
 async function frame() {
   advance(FRAME_MS);
   await settle();
+  checkNamedArrow();
   const spoken = document.getElementById('spoken-caption').textContent;
   if (caption() !== shown.at(-1)?.text) shown.push({ text: caption(), spoken, ms: 0 });
   shown.at(-1).ms += FRAME_MS;
@@ -94,7 +108,9 @@ for (const seed of [1, 2, 3, 4, 5]) {
     await playToSushi(seed);
     await after(/now, or wait/, 'strike', 3);
     await until(() => app.scene.spread || app.scene.button);
+    await until(() => !app.run.shown.rumor.is_active);
     assert.deepEqual(tooShort(), []);
+    if (app.scene.spread) assert.match(caption(), /^Node 3 caught up: .* Kill node 3 to try a late restart\.$/);
   });
 
   test(`every caption can be read with a late restart, seed ${seed}`, async () => {
@@ -102,6 +118,33 @@ for (const seed of [1, 2, 3, 4, 5]) {
     await after(/died down/, 'strike', 3);
     await after(/still says pizza/, 'antiEntropy');
     await until(() => /Node 3 took the higher version/.test(caption()));
+    assert.deepEqual(tooShort(), []);
+  });
+}
+
+for (const seed of [1, 2, 3, 4, 5]) {
+  test(`a partition during a flight calls no node cut off that then hears, seed ${seed}`, async () => {
+    await open({ ...OPENING, seed });
+    app.session.awaitUser();
+    shown = [];
+    await frame();
+    await after(/How do the others/, 'inject');
+    await until(() => app.run.shown.carries.includes(1));
+    const isCrossing = app.run.shown.to[0] > 2;
+    await app.press('partition');
+    // The click may cut the caption before it short.
+    const before = caption();
+    await until(() => caption() !== before);
+    shown = shown.slice(-1);
+    await until(() => !app.run.shown.rumor.is_active);
+    assert.equal(
+      app.run.shown.heard_at.slice(2).some((at) => at >= 0),
+      isCrossing,
+    );
+    assert.equal(
+      shown.some(({ text }) => /cannot hear/.test(text)),
+      !isCrossing,
+    );
     assert.deepEqual(tooShort(), []);
   });
 }
@@ -131,4 +174,27 @@ test('a repair after a detour through a partition ends the exercise, and Why? na
   };
   assert.equal(await why(3), `Anti-entropy brought it from node ${await tellerOf(3)} to node 3.`);
   assert.equal(await why(1), '');
+});
+
+// This comes last, because it leaves for a lesson.
+test('the offers stay after Play, where Forward no longer leaves, and the first opens anti-entropy’s lesson', async () => {
+  const areOffered = () => document.querySelector('#onward:not([hidden], .reserved)') !== null;
+  await playToSushi(1);
+  await after(/died down/, 'strike', 3);
+  await after(/still says pizza/, 'antiEntropy');
+  await until(() => !app.run.playing);
+  const { now: repairedAt } = app.run.shown;
+  await app.press('play');
+  await until(() => app.run.shown.now > repairedAt + 1e6);
+  assert.ok(areOffered());
+  await app.press('forward');
+  assert.ok(app.run.playing && !location.hash.includes('lesson'));
+
+  app.session.pause();
+  await app.run.seek(1e6);
+  await until(() => !areOffered());
+  await app.run.seek(repairedAt);
+  await until(areOffered);
+  await app.press('repairLesson');
+  assert.equal(location.hash, '#lesson=lost');
 });

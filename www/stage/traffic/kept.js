@@ -8,14 +8,21 @@ import { narratedArrows } from './narrated.js';
 const LANE = 1;
 
 /**
+ * Returns those arrows. The one that the caption names stays bold.
  * @param {Sight} scene
  * @returns {MessageArrow[]}
  */
 export function keptArrows(scene) {
   if (!scene.view.tellsOpening) return [];
   const arrows = narratedArrows({ ...scene, question: scene.frame.questions?.questions[0] ?? null });
-  // A lasting label would keep dodging the duplicates.
-  return arrows.map((arrow) => (arrow.variant === 'past' ? { ...arrow, label: undefined } : arrow));
+  const { from, to } = scene.view.delivery ?? {};
+  return arrows.map((arrow) => {
+    if (arrow.variant !== 'past') return arrow;
+    // A lasting label would keep dodging the duplicates.
+    const unlabeled = { ...arrow, label: undefined };
+    const isNamed = arrow.message.from === from && arrow.message.to === to;
+    return isNamed ? { ...unlabeled, variant: 'news', opacity: 1 } : unlabeled;
+  });
 }
 
 /**
