@@ -107,8 +107,12 @@ export const selectTab = (page, name) => page.getByRole('dialog').getByRole('tab
 const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 const AXE = createRequire(import.meta.resolve('@axe-core/playwright')).resolve('axe-core/axe.min.js');
 
-/** Nobody is kept out: axe finds nothing serious on the page as it stands, in either theme. @param {import('@playwright/test').Page} page */
-export async function expectAccessible(page) {
+/**
+ * Nobody is kept out: axe finds nothing serious on the page as it stands, in either theme.
+ * @param {import('@playwright/test').Page} page
+ * @param {{ within?: string }} [options] `within` selects one element, which must not have minor violations either.
+ */
+export async function expectAccessible(page, { within } = {}) {
   const root = page.locator('html');
   const chosen = await root.getAttribute('data-theme');
   // The builder would load the unminified source twice for each scan.
@@ -117,8 +121,9 @@ export async function expectAccessible(page) {
     await root.evaluate((html, name) => (html.dataset.theme = name), theme);
     // A theme changes only colors. Legacy mode spares a second page, which only cross-origin frames need.
     const axe = new AxeBuilder({ page, axeSource: ';' }).setLegacyMode().options({ preload: false, resultTypes: ['violations'] });
+    if (within) axe.include(within);
     const { violations } = await (theme === chosen ? axe : axe.withRules(COLOR_RULES)).analyze();
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+    const serious = violations.filter(({ impact }) => within || impact === 'serious' || impact === 'critical');
     expect(serious.map(({ id, nodes }) => `${theme}: ${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);
   }
 }
