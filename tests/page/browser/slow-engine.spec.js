@@ -29,7 +29,7 @@ test('a smaller run can open while the workbench reads a node that it lacks', as
 
 test('the nodes of the Topology view never move when a link is added', async ({ page }) => {
   const handle = (node) => page.getByRole('button', { name: new RegExp(`^Link node ${node}:`) });
-  const links = page.locator('#views').locator('[data-edge]');
+  const links = page.locator('#views [data-edge]');
   await openRun(page, 'protocol rumor\nnodes 6\ntopology star');
   await page.keyboard.press('s');
   await page.getByRole('tab', { name: 'Topology', exact: true }).click();

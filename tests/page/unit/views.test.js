@@ -243,6 +243,21 @@ test('the State tab says when it shows only some nodes', async () => {
     const { texts } = await view(play(`protocol swim; nodes ${nodes}; at 1s kill 3`, 5), spec);
     return texts.find((text) => text.startsWith('Showing'));
   };
-  assert.equal(await noteAt(5), 'Showing 4 of 5 nodes');
+  assert.equal(await noteAt(7), 'Showing 4 of 7 nodes');
   assert.equal(await noteAt(4), undefined);
+});
+
+test('the State tab shows all of six nodes whole, and full cards for those in focus', async () => {
+  const spec = (choices) => ({ kind: 'state', ...VIEW_KINDS.state.tab.spec(choices), title: '' });
+  const canvas = { width: 670, height: 370 };
+  for (const protocol of ['swim', 'heartbeat', 'cassandra']) {
+    const source = play(`protocol ${protocol}; nodes 6; at 1s kill 3`, 40);
+    const { all, texts, height } = await view(source, spec({}), canvas);
+    assert.deepEqual(all(/data-node="(\d)"/g), ['1', '2', '3', '4', '5', '6'], protocol);
+    assert.equal(texts.filter((text) => text === '5 nodes').length, 5, protocol);
+    assert.doesNotMatch(texts.join(), /more|Showing/, protocol);
+    assert.ok(height <= canvas.height, `${protocol}: ${height}`);
+  }
+  const { description } = await view(play('protocol swim; nodes 6', 5), spec({ nodes: [2] }), canvas);
+  assert.match(description, /node 6: alive.*Incarnation/);
 });

@@ -289,7 +289,7 @@ export class Workbench {
   #settingsColumn() {
     const say = words.workbench;
     const isAll = this.#showsAllSettings;
-    return html`${this.#phoneHead(say.settings)}${isAll ? this.#allSettings() : this.#mainSettings()}
+    return html`${this.#phoneHead(isAll ? say.allSettings : say.settings)}${isAll ? this.#allSettings() : this.#mainSettings()}
       <button type="button" class="button switch-settings" @click=${() => this.#showSettings(!isAll)}>${isAll ? say.mainSettings : say.allSettings}</button>`;
   }
 

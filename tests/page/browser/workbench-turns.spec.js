@@ -1,0 +1,74 @@
+// What keeps the workbench for its timeline, and default cases that must be whole on a laptop's screen.
+import { words } from '../../../www/words/words.js';
+import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const SWIM = 'protocol swim\nnodes 6\nat 0s kill 1';
+const label = (action) => words.actions[action][0];
+const timeline = (page) => page.getByRole('slider', { name: words.timeline.name });
+
+async function openWhatIfOverWorkbench(page, scenario) {
+  await openRun(page, scenario);
+  await page.keyboard.press('s');
+  await expect(timeline(page)).toBeVisible();
+  await page.keyboard.press(',');
+  await expect(timeline(page)).toBeHidden();
+}
+
+test('Compare brings the workbench back, and its Close covers no heading', async ({ page }) => {
+  await openWhatIfOverWorkbench(page, SWIM);
+  await page.keyboard.press('v');
+  await expectAccessible(page);
+  await press(page, words.compare.both);
+  await expect(timeline(page)).toBeVisible();
+  await expect(page.locator('#what-if')).toBeHidden();
+  const heading = page.locator('.versus.right');
+  await expect(heading).toHaveText('All-to-all heartbeats');
+  const headingEnd = await heading.evaluate((element) => {
+    const range = document.createRange();
+    range.selectNodeContents(element);
+    return range.getBoundingClientRect().right;
+  });
+  expect(headingEnd).toBeLessThan((await page.locator('.versus-close').boundingBox()).x);
+  await press(page, words.notice.close);
+  await expect(page.locator('#what-if')).toBeVisible();
+  await expect(timeline(page)).toBeHidden();
+});
+
+test('a found failure brings the workbench back, and stands in its Events tab', async ({ page }) => {
+  await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
+  await press(page, label('findFailure'));
+  await press(page, label('startSearch'));
+  const steps = page.locator('#details .find-failure').getByRole('listitem');
+  await expect(steps.last()).toHaveText(/declares node \d dead/);
+  await expect(timeline(page)).toBeVisible();
+  await expectAccessible(page);
+  await page.reload();
+  await expect(steps.last()).toBeVisible();
+  await press(page, label('leaveFailure'));
+  await expect(page.getByRole('button', { name: label('startSearch'), exact: true })).toBeVisible();
+  await expect(timeline(page)).toBeHidden();
+});
+
+test('the right column’s tabs share one line, and Why? shows its whole story', async ({ page }) => {
+  await openRun(page, SWIM);
+  await page.keyboard.press('s');
+  await page.getByLabel(words.workbench.speed, { exact: true }).selectOption('10');
+  await expect(status(page)).toContainText(words.status.found(1, 1));
+  const tabs = page.locator('#details').getByRole('tab');
+  expect(await tabs.evaluateAll((all) => new Set(all.map(({ offsetTop }) => offsetTop)).size)).toBe(1);
+  await tabs.first().focus();
+  for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('tabpanel', { name: words.workbench.statistics })).toBeVisible();
+  await expectAccessible(page);
+
+  await press(page, label('workbench'));
+  await page.getByRole('button', { name: /^Node 4,/ }).click({ button: 'right' });
+  await page.getByRole('dialog').getByText(words.card.why).click();
+  const view = page.locator('#views [data-view=sequence]');
+  await expect(view).toContainText('node 1 crashes');
+  await expect(view).not.toHaveClass(/scrolls/);
+  await press(page, words.notice.close);
+  await expect(page.locator('#stage')).toBeVisible();
+});

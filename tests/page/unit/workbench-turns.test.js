@@ -1,0 +1,168 @@
+// The workbench, What if, Compare and Why? on the real App: who has the room, and what each opens with.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { OPENING, openingAt } from '../../../www/session/opening.js';
+import { variablesOf, varied } from '../../../www/tools/compare/variables.js';
+import { wasOpen } from '../../../www/tools/workbench/open.js';
+import { shownViews } from '../../../www/views/stage-views.js';
+import { words } from '../../../www/words/words.js';
+import { app, caption, frame, open, press } from '../app/app.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const scenario = (text) => glue.parse_scenario(`gossip 8; seed 1; ${text}`);
+const SWIM = 'protocol swim; nodes 6; at 0s kill 3';
+const all = (selector) => [...document.querySelectorAll(selector)];
+const textOf = (element) => element.textContent.trim().replace(/\s+/g, ' ');
+
+/** Returns which of the two are on screen, after the next frame. */
+async function onScreen() {
+  await frame(0);
+  const hasRow = document.getElementById('what-if')?.hidden === false;
+  return [app.session.modes.has('workbench') && 'workbench', hasRow && 'What if'].filter(Boolean).join(' and ');
+}
+
+async function click(selector) {
+  document.querySelector(selector).click();
+  await frame(0);
+}
+
+async function openWorkbench(text = SWIM) {
+  await press('closeWorkbench');
+  await press('closeWhatIf');
+  await open(scenario(text));
+  await app.press('workbench');
+  await frame(0);
+}
+
+test('What if hides the workbench and its view, and closing it brings them back', async () => {
+  await openWorkbench();
+  await click('#views-tab-state');
+  await press('whatIf');
+  assert.equal(await onScreen(), 'What if');
+  assert.equal(shownViews(), undefined);
+  assert.ok(wasOpen(), 'the preference stays');
+  await press('whatIf');
+  assert.equal(await onScreen(), 'workbench');
+  assert.equal(shownViews().views[0].kind, 'state');
+  await click('#views-tab-cluster');
+});
+
+test('Workbench and Inspect bring the workbench back', async () => {
+  for (const action of ['workbench', 'inspect']) {
+    await openWorkbench();
+    await press('whatIf');
+    await press(action);
+    assert.equal(await onScreen(), 'workbench', action);
+  }
+});
+
+test('closing What if opens no workbench that was closed', async () => {
+  await openWorkbench();
+  await press('workbench');
+  await press('whatIf');
+  await press('whatIf');
+  assert.equal(await onScreen(), '');
+});
+
+test('the two never stand together after Present', async () => {
+  await openWorkbench();
+  await press('presenter');
+  await press('whatIf');
+  await press('presenter');
+  assert.equal(await onScreen(), 'What if');
+});
+
+test('the logo closes both, and keeps the preference', async () => {
+  await openWorkbench();
+  await press('whatIf');
+  await click('#top .name');
+  assert.equal(await onScreen(), '');
+  assert.equal(app.setup.protocol, OPENING.protocol);
+  assert.ok(wasOpen());
+});
+
+test('Find a failure opens from More, and its Close returns to where it began', async () => {
+  await openWorkbench();
+  const group = all('[aria-labelledby=more-experiments] button').map(({ dataset }) => dataset.action);
+  assert.deepEqual(group, ['whatIf', 'compare', 'lab', 'findFailure']);
+  await press('findFailure');
+  assert.equal(await onScreen(), 'What if');
+  await press('closeSearch');
+  assert.equal(await onScreen(), 'workbench');
+  for (const action of ['whatIf', 'findFailure', 'closeSearch']) await press(action);
+  assert.equal(await onScreen(), 'What if');
+});
+
+test('All settings folds its groups, marks a changed one, and unfolds a refusal', async () => {
+  await openWorkbench('protocol swim; nodes 6; set loss 10%');
+  await click('.switch-settings');
+  assert.equal(all('.setting-group[open]').length, 0);
+  assert.deepEqual(
+    all('.setting-group summary')
+      .map(textOf)
+      .filter((text) => /changed/.test(text)),
+    ['Network 1 changed'],
+  );
+  const seed = Object.assign(document.getElementById('set-seed'), { value: 'text' });
+  seed.dispatchEvent(new window.Event('change'));
+  await frame(0);
+  assert.deepEqual(all('.setting-group[open] summary').map(textOf), ['Cluster']);
+  await click('.switch-settings');
+});
+
+test('Why? on a dead node explains the first verdict about it', async () => {
+  await open(scenario(SWIM));
+  await press('closeWorkbench');
+  app.session.pause();
+  await press('why', 3);
+  await frame(0);
+  assert.equal(caption(), words.why.questions.alive(1, 3), 'nobody has noticed yet');
+  await press('closeWhy');
+  await app.run.seek(20e6);
+  const [verdict] = (await app.client.ask('detection')).cases;
+  await press('why', 3);
+  await frame(0);
+  assert.equal(caption(), words.why.questions.dead(verdict.condemned_by, 3));
+  await press('closeWhy');
+});
+
+test('the timeline names an action in words', () => {
+  const label = (command) => words.timeline.done(command.split(' ')[0], command.split(' ').slice(1));
+  assert.deepEqual(['kill 3', 'restart 2,5-6', 'inject 1 "pizza"', 'freeze 4', 'kill 10%', 'heal'].map(label), [
+    'Killed node 3',
+    'Restarted nodes 2,5-6',
+    'Injected pizza at node 1',
+    'Paused node 4',
+    'Killed 10%',
+    'Healed',
+  ]);
+});
+
+test('Compare proposes the rival that What if lists first, and lists the main settings first', () => {
+  const setup = scenario(SWIM);
+  const { catalog } = app;
+  const { knobs, main_settings: main } = catalog.protocols.find(({ name }) => name === 'swim');
+  const variables = variablesOf({ setup, knobs, catalog }, glue.protocols_for(setup));
+  assert.equal(variables[0].suggestion, 'heartbeat');
+  const firstOther = variables.findIndex(({ isMain }) => !isMain);
+  assert.deepEqual(
+    variables.slice(0, firstOther).map(({ name }) => name),
+    [...new Set(['protocol', 'nodes', 'topology', 'loss', 'latency', ...main])],
+  );
+  assert.equal(variables.length, knobs.length + 4);
+});
+
+test('Compare gives another size its preset, on the clock of the left run', () => {
+  const right = varied({ ...OPENING, commands: ['0s inject 1 pizza'] }, 'nodes', '1000', app.catalog);
+  assert.equal(right.knobs.k, openingAt(1000).knobs.k);
+  assert.equal(right.knobs.clock, undefined);
+  const engine = new glue.Workshop(right);
+  engine.seek(120e6);
+  assert.equal(engine.frame(engine.now()).knows, 1000);
+
+  assert.deepEqual(varied(openingAt(50), 'nodes', '4', app.catalog).knobs, { ...OPENING.knobs, clock: 'rounds' });
+  const own = scenario('nodes 50; set stop sends; set k 3');
+  assert.deepEqual(varied(own, 'nodes', '1000', app.catalog).knobs, own.knobs);
+});
