@@ -126,6 +126,7 @@ type ToolAction =
   | 'program'
   | 'stepProgram'
   | 'editProgram'
+  | 'openChallenge'
   | 'share'
   | 'loadEngine'
   | 'usePrebuiltEngine'

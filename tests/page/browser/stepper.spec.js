@@ -66,7 +66,7 @@ test('the Code tab shows a Python node’s own source, and steps through it', as
   await write(page, OVERWRITES);
   await press(page, stepper.open);
   await press(page, stepper.edit);
-  await press(page, program.close);
+  await press(page, words.notice.close);
   await press(page, words.actions.workbench[0]);
   await page.getByRole('tab', { name: words.workbench.tabs.code }).click();
   await expect(page.locator('.debugger li code').nth(7)).toHaveText('if value != known.get(key):');

@@ -1,6 +1,7 @@
 /** Where a node is written: the editor at the left, and below the stage what came of it, row by row. */
 import { addressWith, writeHash } from '../../session/address.js';
 import { copyText } from '../../ui/clipboard.js';
+import { closeButton } from '../../ui/dialog.js';
 import { byId, el } from '../../ui/dom.js';
 import { Refusal } from '../../engine/client.js';
 import { save, textFile } from '../../ui/files.js';
@@ -35,6 +36,7 @@ const MAX_NODES_WITH_KEY = 100;
 
 export class Desk {
   #app;
+  #corner = el('div', { className: 'write-close', hidden: true });
   #left = el('section', { className: 'write', hidden: true });
   #bar = el('div', { className: 'bar' });
   #foot = el('div', { className: 'bar' });
@@ -97,7 +99,7 @@ export class Desk {
     const host = el('div', { className: 'editor' });
     this.#left.append(this.#bar, host, this.#foot);
     this.#moment = new Moment(app);
-    byId('deck').after(this.#left, this.#moment.element, this.#right);
+    byId('deck').after(this.#corner, this.#left, this.#moment.element, this.#right);
     this.#editor = new Editor(host, { run: () => this.run(), changed: (text) => this.#keep(text) });
     this.#trials = new Trials(app.pool);
     this.#challenges = new Challenges(app);
@@ -136,6 +138,13 @@ export class Desk {
     await this.#address();
   }
 
+  /** @param {string} name Of a built-in challenge. */
+  async openNamed(name) {
+    await this.#challenges.load();
+    this.#challenge = this.#challenges.find(name) ?? this.#challenge;
+    await this.open();
+  }
+
   /** @param {string} text */
   async openProgram(text) {
     this.#accept(text);
@@ -164,7 +173,7 @@ export class Desk {
 
   /** @param {boolean} shown */
   #show(shown) {
-    this.#left.hidden = this.#moment.element.hidden = this.#right.hidden = !shown;
+    this.#corner.hidden = this.#left.hidden = this.#moment.element.hidden = this.#right.hidden = !shown;
     this.#app.session.modes.set('writing', shown);
   }
 
@@ -425,9 +434,10 @@ export class Desk {
     const plain = (/** @type {string} */ text, /** @type {() => unknown} */ does) => html`<button type="button" class="link" @click=${does}>${text}</button>`;
     const { starter, name: chosen } = this.#challenge;
     const status = [this.#saveStatus(chosen), this.#note].filter(Boolean).join(' · ');
+    render(closeButton(() => (this.stepper.coversEditor ? this.stepper.edit() : this.close())), this.#corner);
     render(html`<b>${FILE}</b><span id="save-status" class=${this.#drafts.isUnsaved(chosen) ? 'error' : 'hint'} aria-live="polite">${status}</span>
       <select aria-label=${said.challenge} @change=${choose}>${all.map(({ name, label }) => html`<option .selected=${name === chosen}>${label}</option>`)}</select>
-      ${rulesPanel(this.#challenge)}${plain(said.close, () => this.close())}
+      ${rulesPanel(this.#challenge)}
       <p class="hint">${this.#isExample ? words.code.example : this.#challenge.task}</p>`, this.#bar);
     render(html`<button type="button" class="button primary" @click=${act}>${label}</button><kbd>${RUN_KEYS}</kbd>
       ${plain(words.stepper.open, () => this.#stepThroughRun())}

@@ -7,8 +7,6 @@ export const RUN_KEYS = /Mac|iPhone|iP[ao]d/.test(globalThis.navigator?.platform
 
 export class Editor {
   #editor;
-  /** The line that is marked; 0 = none. */
-  #wrong = 0;
   /** Whether the text is being set, which is not an edit. */
   #isLoading = false;
 
@@ -52,8 +50,8 @@ export class Editor {
 
   /** Marks the line that a sentence names. @param {number} line  0 = none. */
   mark(line) {
-    this.#editor.lines[this.#wrong]?.classList.remove('wrong');
-    this.#wrong = line;
+    // An edit above the marked line has moved it.
+    for (const row of this.#editor.lines) row.classList.remove('wrong');
     if (line > 0) this.#editor.lines[line]?.classList.add('wrong');
     if (line > 0) this.#reveal(line);
   }

@@ -57,6 +57,11 @@ export class Stepper {
     byId('stage').after(this.#element);
   }
 
+  /** Whether it was opened from the editor, to which it returns. */
+  get coversEditor() {
+    return this.#origin !== null;
+  }
+
   get isShown() {
     return this.#origin !== null || (codeView() !== undefined && this.#app.protocol.name === 'program');
   }
@@ -180,13 +185,14 @@ export class Stepper {
    */
   key({ key, shiftKey }) {
     if (!this.isShown) return false;
-    if (key === 'Escape' && this.#origin) this.#edit();
+    if (key === 'Escape' && this.#origin) this.edit();
     else if (KEYS[key]) this.#app.press('stepProgram', shiftKey && key === 'ArrowRight' ? 'event' : KEYS[key]);
     else return false;
     return true;
   }
 
-  #edit() {
+  /** Returns to the editor, at the current line. */
+  edit() {
     const [origin, call] = [this.#origin, this.#call];
     this.close();
     origin?.edit(call?.lines[call.step] ?? 0);
@@ -213,7 +219,7 @@ export class Stepper {
         app.view.select(node);
         app.refresh();
       },
-      edit: this.#origin && (() => this.#edit()),
+      edit: this.#origin && (() => this.edit()),
     });
     render(panels, this.#element);
     if (this.#revealed !== this.#call) revealStep(this.#element);

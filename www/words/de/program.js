@@ -34,7 +34,6 @@ export const program = {
   save: 'Herunterladen',
   open: 'Öffnen',
   again: 'Von vorn',
-  close: 'Schließen',
   classroom: 'Klasse prüfen',
   links: 'Ein Link je Zeile. Davor darf stehen, wem er gehört. Jedes Programm läuft hier noch einmal.',
   check: 'Prüfen',

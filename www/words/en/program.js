@@ -34,7 +34,6 @@ export const program = {
   save: 'Download',
   open: 'Open',
   again: 'Start over',
-  close: 'Close',
   classroom: 'Grade a class',
   links: 'One link per line, optionally after the student’s name. Each program is graded again here.',
   check: 'Grade',

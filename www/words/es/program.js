@@ -34,7 +34,6 @@ export const program = {
   save: 'Descargar',
   open: 'Abrir',
   again: 'Empezar de nuevo',
-  close: 'Cerrar',
   classroom: 'Revisar una clase',
   links: 'Un enlace por línea. Delante puede ir de quién es. Aquí se ejecuta de nuevo cada programa.',
   check: 'Revisar',
