@@ -1,4 +1,4 @@
-/** A lesson and a step in the page's address: `#lesson=four-nodes&step=3`. `&value=15s` sets the slider. */
+/** A lesson and a step in the page's address: `#lesson=four-nodes&step=3`. `&value=15s` sets the slider, and `&task` begins its task. */
 import { COURSE } from './course.js';
 
 /** @param {unknown} id */
@@ -26,6 +26,11 @@ export const valueField = (value) => (value === undefined ? '' : `&value=${encod
 
 /** @param {string} hash */
 export const valueIn = (hash) => new URLSearchParams(hash.replace(/^#/, '')).get('value');
+
+export const TASK_FIELD = '&task';
+
+/** @param {string} hash */
+export const hasTaskField = (hash) => new URLSearchParams(hash.replace(/^#/, '')).has('task');
 
 /**
  * Whether released links set a lesson's slider at this place, although it is not the last.

@@ -69,7 +69,7 @@ export class Board {
     root.toggleAttribute('data-summary', hasSummary);
     this.#host.hidden = false;
     const panels = specs.length > 0 ? html`<div class="lesson-panels">${this.#panel}</div>` : nothing;
-    const key = hasStage ? legend(this.#app, track) : nothing;
+    const key = hasStage ? legend(this.#app, Boolean(track.view.rounds)) : nothing;
     render(html`${key}${panels}${hasSummary ? summary(this.#lessons, track) : nothing}`, this.#host);
     const termsOf = (/** @type {string} */ kind) => (kind === 'text' ? this.#lessons.termsToMark('slide') : undefined);
     const resolved = specs.map((spec) => ({ ...resolveSpec(spec, track), terms: termsOf(spec.kind) }));

@@ -2,7 +2,8 @@
 import { el } from '../ui/dom.js';
 import { OnDemand } from '../ui/on-demand.js';
 import { HostDeck } from './host-deck.js';
-import { lessonCommandHooks, updateLessonCommands } from './lesson-commands.js';
+import { updateLessonCommands } from './lesson-commands.js';
+import { savedTaskHooks } from './saved-task.js';
 import { isFromSpeakerWindow, openSpeakerWindow } from './speaker-opener.js';
 
 /** @type {import('../app.js').Part} */
@@ -70,7 +71,7 @@ export default (app) => {
       updateLessonCommands(app, course.value?.lessons.track);
       course.value?.paint();
     },
-    ...lessonCommandHooks(app),
+    ...savedTaskHooks(app, course),
     frame: () => course.value?.frame(),
     shared: () => course.value?.lessons.shared ?? null,
     figures: async () => course.value?.figures() ?? [],

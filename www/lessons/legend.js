@@ -8,13 +8,13 @@ import { writtenAt } from './reading.js';
 
 /**
  * @param {import('../app.js').App} app
- * @param {import('./track.js').Track} track
+ * @param {boolean} hasRound
  */
-export function legend({ run, stage }, track) {
+export function legend({ run, stage }, hasRound) {
   const frame = run.shown;
   const entries = stage.scene ? legendOf(stage.scene) : [];
   const round = () => currentRound(frame) ?? roundOf(frame.now - writtenAt(frame), frame.interval);
   return html`<ul class="lesson-legend" aria-label=${words.lesson.legend}>
-    ${track.view.rounds && frame.updates > 0 ? html`<li class="round">${words.lesson.round(round())}</li>` : nothing}
+    ${hasRound && frame.updates > 0 ? html`<li class="round">${words.lesson.round(round())}</li>` : nothing}
     ${entries.map(({ label, shapes }) => html`<li>${swatch(shapes)}${label}</li>`)}</ul>`;
 }

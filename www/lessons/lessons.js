@@ -2,12 +2,15 @@
 import { ignoreAbort } from '../engine/pool.js';
 import { focusWhenShown } from '../ui/focus.js';
 import { translated, words } from '../words/words.js';
-import { addressOf, hadSlider, placeIn, stepNumber, valueField, valueIn } from './address.js';
-import { COURSE, sequenceOf } from './course.js';
+import { placeIn, TASK_FIELD } from './address.js';
+import { COURSE } from './course.js';
 import { Loader } from './custom/loader.js';
 import { titleOf } from './custom/outline.js';
-import { builtIn, fileNameOf, packPlan, single, unpackPlan } from './plans/plan.js';
+import { keepPace } from './pace.js';
+import { builtIn, packPlan, single, unpackPlan } from './plans/plan.js';
+import { addressAt, positionIn, positionOf, sharedStep } from './position.js';
 import { fullTrack, quickTrack } from './prepare.js';
+import { SelfStudy } from './self-study.js';
 import { LessonSlider } from './slider.js';
 import { finish, finished } from './progress.js';
 import { wordsOf } from './takes.js';
@@ -18,10 +21,7 @@ import { Turn } from './turn.js';
 
 /** @import { App } from '../app.js' */
 /** @import { Plan, PlanItem } from './plans/plan.js' */
-/**
- * A lesson's place in a plan. `hash` is the plan's link; without one, the plan is the built-in course.
- * @typedef {{ plan: Plan, index: number, hash?: string }} Position
- */
+/** @import { Position } from './position.js' */
 
 /** Whoever presses at the very instant at which an answer appears did not mean to skip it. */
 const READ_MS = 600;
@@ -41,13 +41,15 @@ export class Lessons {
   showsSummary = false;
   loader;
   turn;
-  slider = new LessonSlider(this);
+  study;
+  slider;
   #app;
   #menu;
-  /** @type {Position} */
-  #position = { plan: sequenceOf(COURSE[0].id), index: 0 };
+  #position = positionOf(COURSE[0].id);
   /** The one that was last seen to its end. @type {Track | null} */
   #finished = null;
+  /** Settles once the task of a restored run is back on screen. */
+  #resuming = Promise.resolve();
   /** When the answer came into sight. */
   #answered = 0;
   /** Whether the visitor was exploring at the last update. */
@@ -76,12 +78,14 @@ export class Lessons {
     this.#app = app;
     this.#menu = menu;
     this.loader = new Loader(app);
+    this.slider = new LessonSlider(app, this);
     this.turn = new Turn(app, this);
+    this.study = new SelfStudy(app, this);
     this.#player = {
       run: app.run,
       open: (setup) => app.open(setup, { owner: this.#activity, paused: true }),
       playTo: (us) => {
-        this.keepPace(); // One frame at the usual speed would skip a step of a few milliseconds.
+        keepPace(app, this.track); // One frame at the usual speed would skip a step of a few milliseconds.
         app.session.playTo(us);
       },
     };
@@ -95,6 +99,12 @@ export class Lessons {
   /** Whether the last lesson leads to a node of the visitor's own. */
   get endsInWriting() {
     return !this.#position.hash && 'program' in this.#app.gate.actions;
+  }
+
+  /** What brings back the task that is being done in free play, or undefined. */
+  get savedTask() {
+    const { track, turn } = this;
+    return track && turn.isOn && !turn.isAtSlider ? this.#addressOf(track) : undefined;
   }
 
   /** The plan that was opened last, unless it is the built-in course. */
@@ -114,16 +124,7 @@ export class Lessons {
    */
   get shared() {
     const { track } = this;
-    if (!track || track.strayed) return null;
-    const { name } = wordsOf(track.lesson);
-    const item = this.#position.plan.lessons[this.#position.index];
-    return {
-      kind: 'step',
-      about: `${name} · ${track.progress}`,
-      hash: this.#addressOf(track).slice(1),
-      fileName: fileNameOf(name),
-      markdown: typeof item === 'string' ? undefined : item.markdown,
-    };
+    return track && !track.strayed ? sharedStep(this.#position, track) : null;
   }
 
   /**
@@ -146,10 +147,8 @@ export class Lessons {
   }
 
   /** @param {Track} track */
-  #addressOf({ lesson, place, value }) {
-    const { hash, index } = this.#position;
-    const inPlan = `#${hash}&item=${index + 1}&step=${stepNumber(lesson.id, place)}`;
-    return (hash ? inPlan : addressOf(lesson.id, place)) + valueField(value);
+  #addressOf(track) {
+    return addressAt(this.#position, track) + (this.turn.isAtSlider ? TASK_FIELD : '');
   }
 
   /** What stands over the stage. */
@@ -170,17 +169,25 @@ export class Lessons {
     if (track?.lesson.id === wanted.id && !this.plan) await this.#go(() => track.go(wanted.place), signal);
     else if (known) await this.open(wanted.id, wanted.place, signal);
     else this.#app.refuse(words.course.unknown(wanted.id));
-    if (known && !signal.aborted) await this.#restoreSlider(hash);
+    if (known && !signal.aborted) await this.slider.restore(hash);
     return known;
   }
 
-  /** A value that the slider does not have, or no longer has, is ignored. @param {string} hash */
-  async #restoreSlider(hash) {
-    const { track } = this;
-    const index = track?.lesson.slider?.values.indexOf(valueIn(hash) ?? '') ?? -1;
-    if (index < 0 || !track || !(track.isLast || hadSlider(track.lesson.id, track.place))) return;
-    if (!track.over) await this.goTo(track.lesson.steps.length - 1);
-    await this.vary(index);
+  /** Brings back a restored run's `savedTask`. @param {string} hash @param {AbortSignal} signal */
+  resumeTask(hash, signal) {
+    const resumed = positionIn(hash).then(async (position) => {
+      if (!position) return;
+      const item = position.plan.lessons[position.index];
+      const track = await (typeof item === 'string'
+        ? quickTrack(this.#app, builtIn(item), this.#player, signal)
+        : this.rehearsed(item, false, signal));
+      if (signal.aborted || !this.#app.session.isIn('free')) return;
+      this.#position = position;
+      this.track = track;
+      this.turn.resume(track);
+    });
+    this.#resuming = resumed.catch(() => {}); // The caller reports the error.
+    return resumed;
   }
 
   /**
@@ -189,8 +196,7 @@ export class Lessons {
    * @param {AbortSignal} [signal]
    */
   open(id, place = 0, signal = this.#app.beginNavigation()) {
-    const plan = sequenceOf(id);
-    return this.#openAt({ plan, index: plan.lessons.indexOf(id) }, place, signal);
+    return this.#openAt(positionOf(id), place, signal);
   }
 
   /**
@@ -217,7 +223,7 @@ export class Lessons {
   async openPlanAddress(hash, signal) {
     const wanted = await unpackPlan(hash);
     if (wanted) await this.openPlan(wanted.plan, wanted.index, wanted.place, signal);
-    if (wanted && !signal.aborted) await this.#restoreSlider(hash);
+    if (wanted && !signal.aborted) await this.slider.restore(hash);
     return wanted !== null;
   }
 
@@ -239,7 +245,7 @@ export class Lessons {
     focusWhenShown('.lesson .ways .default');
     this.#app.notice.clear();
     this.#app.press('forgetRuns');
-    await this.#go(() => (place > 0 ? track.go(place) : track.start()), signal);
+    await this.#go(() => (place > 0 ? this.study.openStep(track, place) : track.start()), signal);
   }
 
   /**
@@ -280,7 +286,7 @@ export class Lessons {
     const labels = wordsOf(lesson).labels ?? {};
     this.#view({ ...lesson.view, ...lesson.steps[0].view, cards: [], headline: null, labels, since: 0 }, lesson);
     if (!(await this.#player.open(setup))) return null;
-    return quickTrack(app, lesson, setup, this.#player, signal);
+    return quickTrack(app, lesson, this.#player, signal);
   }
 
   /**
@@ -315,7 +321,12 @@ export class Lessons {
   async exit() {
     const { track } = this;
     await this.#app.leave(this.#activity);
-    if (this.track === track) this.close();
+    // The run before the lesson may be the task of an earlier one, which Leave ends too.
+    await this.#resuming;
+    if (this.track !== track && !this.turn.isOn) return;
+    const ended = this.turn.end();
+    this.close();
+    await ended;
   }
 
   /** The run stays as it is, and the visitor plays on. */
@@ -345,6 +356,7 @@ export class Lessons {
     if (track.strayed || track.holdsQuestion) return this.#go(() => track.skip());
     if (track.asks && track.guess === null && !this.urged) return this.#urge();
     if (track.answers && performance.now() - this.#answered < READ_MS) return;
+    if (this.study.offersExplanation) return this.toggleSummary();
     return track.over ? this.#moveOn() : this.#go(() => track.next());
   }
 
@@ -386,6 +398,7 @@ export class Lessons {
 
   toggleSummary() {
     this.showsSummary = !this.showsSummary;
+    this.study.explained = this.track;
     this.#app.refresh();
   }
 
@@ -400,21 +413,7 @@ export class Lessons {
   vary(index) {
     const { track } = this;
     if (!track?.over) return;
-    return this.#go(() => this.slider.rerun(this.#app, track, index)).catch(({ message }) => this.#app.say(translated(message)));
-  }
-
-  /** @param {string} setting  A knob, or `nodes`. */
-  settingLabel(setting) {
-    return this.#app.protocol.knobs.find(({ name }) => name === setting)?.label ?? words.lesson.clusterSize;
-  }
-
-  /** Plays a step that has a `duration` in that time, however much simulated time it covers. */
-  keepPace() {
-    const { track } = this;
-    const { run, session } = this.#app;
-    if (!session.isIn('lesson')) return;
-    if (!track?.step.duration || !track.runs || track.moment.at === track.moment.from) session.restoreSpeed();
-    else session.borrowSpeed((track.moment.at - track.moment.from) / (track.step.duration * 1_000_000) / run.tempo);
+    return this.#go(() => this.slider.rerun(track, index)).catch(({ message }) => this.#app.say(translated(message)));
   }
 
   /** Leaves the lesson for another one. Back returns to the run if the user has changed it. @param {AbortSignal} signal */
@@ -479,6 +478,7 @@ export class Lessons {
       await done; // which may have opened another run, seen through nobody's eyes
       if (this.track !== track || !session.isIn('lesson')) return;
       if (!signal?.aborted) session.writeAddress();
+      this.study.save(track);
       this.#view(track.view);
       this.#app.refresh();
     });

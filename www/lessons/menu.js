@@ -1,11 +1,13 @@
 /** All lessons on one page: in groups, with their minutes, what was finished, and the way on. */
-import { el } from '../ui/dom.js';
-import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
+import { Dialog } from '../ui/dialog.js';
+import { html, nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
+import { stepNumber } from './address.js';
 import { COURSE, GROUPS } from './course.js';
 import { PICTURES } from './pictures.js';
 import { presets } from './plans/plan.js';
-import { finished, forgetProgress, upNext } from './progress.js';
+import { bookmark, finished, forgetProgress, upNext } from './progress.js';
+import { Review } from './review.js';
 import { way } from './strip.js';
 import { systems } from './systems.js';
 import { wordsOf } from './takes.js';
@@ -16,7 +18,8 @@ import { wordsOf } from './takes.js';
 const FEATURED_PLANS = ['10', '50'];
 
 export class Menu {
-  #dialog = el('dialog', { id: 'course', 'aria-labelledby': 'course-title' });
+  #dialog = new Dialog('course', { size: 'full' });
+  #review;
   #lessons;
   #app;
   #teaching;
@@ -26,25 +29,25 @@ export class Menu {
     this.#teaching = teaching;
     this.#lessons = lessons;
     this.#app = app;
-    document.body.append(this.#dialog);
+    this.#review = new Review(lessons, (id) => this.#choose(id));
   }
 
   open() {
     this.#draw();
-    if (!this.#dialog.open) this.#dialog.showModal();
+    this.#dialog.open();
   }
 
   #draw() {
     const say = words.course;
     const done = finished();
-    const next = upNext();
+    const saved = bookmark();
+    const next = saved?.lesson ?? upNext();
+    const hasProgress = done.size > 0 || saved !== null;
     const plans = presets().filter(({ id }) => FEATURED_PLANS.includes(id));
     const { tools, ownLessons } = this.#teaching.templates(() => this.#dialog.close());
-    render(html`<header><h2 id="course-title" tabindex="-1" autofocus>${say.title}</h2>
-      <p>${done.size > 0 ? say.done(done.size, COURSE.length) : nothing}</p>
-      ${way(say.close, () => this.#dialog.close(), 'close')}</header>
-      <div class="group plans">${plans.map((plan) => way(plan.name, () => this.#start(plan), done.size > 0 ? '' : 'primary'))}
-        ${next ? way((done.size > 0 ? say.continue : say.begin)(wordsOf(next).name), () => this.#choose(next.id), done.size > 0 ? 'primary' : '') : nothing}</div>
+    const body = html`<div class="group plans">${plans.map((plan) => way(plan.name, () => this.#start(plan), hasProgress ? '' : 'primary'))}
+        ${next ? this.#wayOn(next, saved?.place, hasProgress) : nothing}
+        ${done.size > 0 ? [way(words.review.title, () => this.#review.open()), html`<p>${say.done(done.size, COURSE.length)}</p>`] : nothing}</div>
       ${ownLessons}
       <main>${Object.entries(GROUPS).map(([name, lessons]) => {
         const group = /** @type {keyof typeof GROUPS} */ (name);
@@ -54,7 +57,16 @@ export class Menu {
       })}</main>
       ${systems(this.#app, () => this.#dialog.close())}
       <footer>${tools}
-        ${done.size > 0 ? way(say.forget, () => { forgetProgress(); this.#draw(); }, 'plain') : nothing}</footer>`, this.#dialog);
+        ${hasProgress ? way(say.forget, () => { forgetProgress(); this.#draw(); }, 'plain') : nothing}</footer>`;
+    this.#dialog.render({ title: say.title, body });
+  }
+
+  /** @param {Lesson} lesson @param {number | undefined} place Where it was left half finished. @param {boolean} hasProgress */
+  #wayOn(lesson, place, hasProgress) {
+    const say = words.course;
+    const { name } = wordsOf(lesson);
+    const label = place ? say.resume(name, stepNumber(lesson.id, place)) : (hasProgress ? say.continue : say.begin)(name);
+    return way(label, () => this.#choose(lesson.id, place), hasProgress ? 'primary' : '');
   }
 
   /** @param {Lesson} lesson @param {boolean} done @param {boolean} next */
@@ -65,10 +77,10 @@ export class Menu {
     </button></li>`;
   }
 
-  /** @param {string} id */
-  #choose(id) {
+  /** @param {string} id @param {number} [place] */
+  #choose(id, place) {
     this.#dialog.close();
-    this.#lessons.open(id);
+    this.#lessons.open(id, place);
   }
 
   /** @param {import('./plans/plan.js').Plan} plan */

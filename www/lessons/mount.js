@@ -1,20 +1,35 @@
 /** The lessons: a strip at the stage's foot, the answer as a picture, the list of all lessons, and a second window for whoever speaks. */
+import { isHidden } from '../session/allowed.js';
 import { keepFocus } from '../ui/ui.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
+import { shownViews } from '../views/stage-views.js';
 import { words } from '../words/words.js';
 import { Board } from './board.js';
 import { pressKey } from './keys.js';
+import { legend } from './legend.js';
 import { Lessons } from './lessons.js';
 import { Menu } from './menu.js';
+import { keepPace } from './pace.js';
 import { Speaker } from './speaker.js';
 import { Speech } from './speech.js';
 import { stepFigure } from './step-figure.js';
 import { stepMarks } from './step-marks.js';
-import { coming, exploring, onward, strip, way } from './strip.js';
+import { challengeLink, coming, exploring, onward, solution, strip, way } from './strip.js';
 import { wordsOf } from './takes.js';
 import { Teaching } from './teaching.js';
 import { marked } from './term-marks.js';
 import { TermTip } from './term-tip.js';
+
+/**
+ * Returns a task in free play, below the stage's legend.
+ * @param {import('../app.js').App} app
+ * @param {string} task
+ */
+function taskLines(app, task) {
+  if (!task) return nothing;
+  return html`${shownViews() || isHidden('legend') ? nothing : legend(app, false)}
+    <p class="lesson-task ${task === app.told ? 'in-caption' : ''}" dir="auto">${task}</p>`;
+}
 
 /**
  * @param {import('../app.js').App} app
@@ -26,6 +41,7 @@ export function mountLessons(app, host) {
   const teaching = new Teaching(app, lessons);
   const menu = new Menu(lessons, app, teaching);
   const speaker = new Speaker(app, lessons);
+  lessons.study.hasSpeaker = () => speaker.isOpen;
   const board = new Board(app, lessons);
   const termTip = new TermTip();
   const speech = new Speech();
@@ -61,11 +77,11 @@ export function mountLessons(app, host) {
     app.session.modes.set('exploring', isExploring);
     const result = track && !isExploring && track.result;
     const markedResult = result ? marked(result, lessons.termsToMark('result')) : nothing;
-    const task = isExploring && lessons.turn.task;
-    const taskLook = task === app.told ? 'in-caption' : '';
-    render(html`${task ? html`<p class="lesson-task ${taskLook}" dir="auto">${task}</p>` : nothing}
-      <div class="lesson-bar"><p class="lesson-result" dir="auto">${markedResult}</p>
+    render(html`${isExploring ? taskLines(app, lessons.turn.task) : nothing}
+      <div class="lesson-bar"><p class="lesson-result" dir="auto">${markedResult}${result ? challengeLink(lessons) : nothing}</p>
+      ${isExploring ? nothing : solution(lessons)}
       <div class="strip" aria-live=${isExploring ? 'polite' : nothing}>${content(isExploring)}</div></div>
+      ${isExploring ? solution(lessons) : nothing}
       <div class="lesson-line">${track ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}
         ${way(words.lesson.leave, () => lessons.exit(), 'plain leave')}</div>`, host);
     speech.update(isExploring ? null : track);
@@ -82,7 +98,7 @@ export function mountLessons(app, host) {
     key: (/** @type {import('../ui/keys.js').KeyPress} */ event) => pressKey(lessons, event, app.session.isIn('free')),
     paint,
     frame() {
-      lessons.keepPace();
+      keepPace(app, lessons.track);
       if (host.ariaBusy !== String(isBusy())) app.refresh(); // What Next does changes when a step ends.
     },
     figures: () => (lessons.track?.strayed === false ? [stepFigure({ track: lessons.track, app })] : []),

@@ -37,12 +37,11 @@ async function expected({ client }, track) {
  * Returns a track as soon as it can start. Its slow runs finish in the background.
  * @param {App} app
  * @param {Lesson} lesson
- * @param {import('../engine/types.js').Setup} setup
  * @param {Player} player
  * @param {AbortSignal} signal
  */
-export async function quickTrack(app, lesson, setup, player, signal) {
-  const scripts = scriptsOf(lesson, setup);
+export async function quickTrack(app, lesson, player, signal) {
+  const scripts = scriptsOf(lesson, await app.client.ask('parse', lesson.scenario));
   /** @type {typeof scripts} */
   const singleRuns = scripts.map(([name, script]) => [name, singleRun(script)]);
   const track = new Track(lesson, scripts, await play(app, singleRuns, signal), player);

@@ -2,12 +2,14 @@
 import { ignoreAbort } from '../engine/pool.js';
 import { html } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
+import { hadSlider, hasTaskField, valueIn } from './address.js';
 import { wordsOf } from './takes.js';
 import { valueText } from './variation.js';
 
 /** @import { Track } from './track.js' */
 
 export class LessonSlider {
+  #app;
   #lessons;
   /**
    * Where the user has put the thumb, until the run has caught up with it.
@@ -16,19 +18,42 @@ export class LessonSlider {
   #wanted = null;
   #running = new AbortController();
 
-  /** @param {import('./lessons.js').Lessons} lessons */
-  constructor(lessons) {
+  /**
+   * @param {import('../app.js').App} app
+   * @param {import('./lessons.js').Lessons} lessons
+   */
+  constructor(app, lessons) {
+    this.#app = app;
     this.#lessons = lessons;
+  }
+
+  /**
+   * Applies an address's task and value. A value that the slider does not have, or no longer has, is ignored.
+   * @param {string} hash
+   */
+  async restore(hash) {
+    const lessons = this.#lessons;
+    const { track } = lessons;
+    if (track?.lesson.nextIn === 'slider' && hasTaskField(hash)) await lessons.turn.begin();
+    const index = track?.lesson.slider?.values.indexOf(valueIn(hash) ?? '') ?? -1;
+    if (index < 0 || !track || !(track.isLast || hadSlider(track.lesson.id, track.place))) return;
+    if (!track.over) await lessons.goTo(track.lesson.steps.length - 1);
+    await lessons.vary(index);
+  }
+
+  /** @param {string} setting A knob, or `nodes`. */
+  #labelOf(setting) {
+    return this.#app.protocol.knobs.find(({ name }) => name === setting)?.label ?? words.lesson.clusterSize;
   }
 
   /**
    * Shows the last step at one position. The page's own engine runs the lesson's seed, which is most often the one to
    * show, and keeps that run. The pool runs the other seeds.
-   * @param {import('../app.js').App} app
    * @param {Track} track
    * @param {number} index
    */
-  rerun({ client, pool }, track, index) {
+  rerun(track, index) {
+    const { client, pool } = this.#app;
     const { signal } = this.#running;
     /** @type {import('./variation.js').Rehearse} */
     const rehearse = (script, isOwnSeed) =>
@@ -63,7 +88,7 @@ export class LessonSlider {
    */
   template(track, slider) {
     const index = this.#wanted ?? track.variation?.index ?? slider.values.indexOf(slider.initial);
-    const label = wordsOf(track.lesson).slider?.label ?? this.#lessons.settingLabel(slider.setting);
+    const label = wordsOf(track.lesson).slider?.label ?? this.#labelOf(slider.setting);
     const value = valueText(slider.values[index]);
     const onInput = (/** @type {Event} */ { target }) =>
       this.#moveTo(Number(/** @type {HTMLInputElement} */ (target).value));

@@ -49,6 +49,10 @@ export class Speaker {
     document.documentElement.requestFullscreen().catch(() => {});
   }
 
+  get isOpen() {
+    return this.#window?.closed === false;
+  }
+
   /** Brings the speaker's window to the front. Returns false if there is none. */
   focus() {
     if (this.#window?.closed !== false) return false;

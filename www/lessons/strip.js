@@ -33,7 +33,38 @@ export const exploring = (resume) =>
  * The way on, after the lesson has handed over the controls.
  * @param {Lessons} lessons
  */
-export const onward = (lessons) => way(lastWay(lessons), () => lessons.next(), 'default');
+export const onward = (lessons) =>
+  html`${answerButton(lessons)}${way(lastWay(lessons), () => lessons.next(), 'default')}`;
+
+/**
+ * Shows and hides the answer to the task, if it has one.
+ * @param {Lessons} lessons
+ */
+function answerButton({ turn }) {
+  if (!turn.answer) return nothing;
+  const { showAnswer, hideAnswer } = words.lesson;
+  return way(steadyLabel(turn.showsAnswer ? hideAnswer : showAnswer, [showAnswer, hideAnswer]), () => turn.toggleAnswer());
+}
+
+/**
+ * The answer to the task, once it is asked for. The region is there before, so that a screen reader speaks it.
+ * @param {Lessons} lessons
+ */
+export function solution(lessons) {
+  const { answer, showsAnswer } = lessons.turn;
+  if (!answer) return nothing;
+  const text = html`<p dir="auto"><b>${words.lesson.answer}</b> ${answer}${challengeLink(lessons)}</p>`;
+  return html`<div class="lesson-solution" aria-live="polite">${showsAnswer ? text : nothing}</div>`;
+}
+
+/**
+ * Offers the editor's challenge on the lesson's subject, if it has one.
+ * @param {Lessons} lessons
+ */
+export function challengeLink(lessons) {
+  if (!lessons.study.offersChallenge) return nothing;
+  return html` <button type="button" class="link" @click=${() => lessons.study.openChallenge()}>${words.lesson.challenge}</button>`;
+}
 
 /** So many letters of a question fit above its answers in the larger size. */
 const TWO_LINES = 42;
@@ -60,7 +91,7 @@ function tale(lessons, track) {
   const summary = html`<button type="button" class="button" aria-expanded=${lessons.showsSummary}
     @click=${() => lessons.toggleSummary()}>${words.lesson.summary}</button>`;
   const ending = html`<div class="ending">${hasSummary(track) ? summary : nothing}
-    ${way(words.lesson.playOn, () => lessons.turn.begin(), 'aside')}</div>`;
+    ${lessons.turn.answer ? answerButton(lessons) : way(words.lesson.playOn, () => lessons.turn.begin(), 'aside')}</div>`;
   return html`${track.over && lesson.slider ? lessons.slider.template(track, lesson.slider) : shown}
     ${track.over ? ending : nothing}`;
 }
@@ -72,14 +103,14 @@ function tale(lessons, track) {
  * @param {boolean} hasQuestion
  */
 function ways(lessons, track, hasQuestion) {
-  const { previous, next, lock } = words.lesson;
+  const { previous, next, lock, seeWhy } = words.lesson;
   const isDue = hasQuestion ? track.guess !== null : !track.runs;
   let label = next;
   if (hasQuestion && isDue) label = lock;
-  if (!hasQuestion && track.over) label = lastWay(lessons);
+  if (!hasQuestion && track.over) label = lessons.study.offersExplanation ? seeWhy : lastWay(lessons);
   const isFirst = track.isFirst && !lessons.neighbor(-1);
   return html`<div class="ways">${way(previous, () => lessons.back(), lessons.offersBack ? 'primary' : '', isFirst)}
-    ${way(steadyLabel(label, [next, lock, lastWay(lessons)]), () => lessons.next(), isDue ? 'default primary' : 'default')}</div>`;
+    ${way(steadyLabel(label, [next, lock, seeWhy, lastWay(lessons)]), () => lessons.next(), isDue ? 'default primary' : 'default')}</div>`;
 }
 
 /** @param {Lessons} lessons */

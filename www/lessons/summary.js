@@ -22,7 +22,11 @@ export function summary(lessons, track) {
   const entries = terms.map(({ term, definition }) => html`<p class="term"><dfn>${term}</dfn>: ${definition}</p>`);
   const task = taskOf(track) || text.playOn;
   const explanation = marked(track.words(why), lessons.termsToMark('summary'));
+  const { prediction } = track;
+  const isMistake = lessons.study.isOn && prediction?.isCorrect === false;
+  const correction = isMistake && text.mispredicted(track.option(prediction.guess), track.option(prediction.answer));
   return html`<section class="lesson-summary" aria-label=${text.summary} tabindex="0">
+    ${correction ? html`<p class="term" dir="auto"><b>${prediction.text}</b> ${correction}</p>` : nothing}
     ${why ? html`<div><h2>${text.why}</h2><p dir="auto">${explanation}</p></div>` : nothing}
     ${terms.length > 0 ? html`<div class="terms"><h2>${text.terms(terms.length)}</h2>${entries}</div>` : nothing}
     <button type="button" class="button primary" dir="auto" @click=${() => lessons.turn.begin()}>${task}</button>

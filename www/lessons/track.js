@@ -160,6 +160,14 @@ export class Track {
     return this.step.reveals === true && !this.runs && !this.strayed;
   }
 
+  /** The latest prediction, once it is locked and its answer is known; otherwise null. */
+  get prediction() {
+    const { guess, locked, lesson, place } = this;
+    if (guess === null || !locked) return null;
+    const { text, answer } = this.questionAt(lesson.steps.findLastIndex(({ asks }, index) => asks && index <= place));
+    return answer === null ? null : { text, guess, answer, isCorrect: guess === answer };
+  }
+
   /** What the class should read now: before something comes, what to watch for; at the end, the takeaway. */
   get sentence() {
     const { takeaway } = wordsOf(this.lesson);

@@ -33,6 +33,8 @@ export class Turn {
   #keepsPicture = false;
   /** Whether a partition has made the nodes leave the lesson's places. */
   #isRegrouped = false;
+  /** Whether the task's answer is open. */
+  showsAnswer = false;
 
   /**
    * @param {import('../app.js').App} app
@@ -45,6 +47,21 @@ export class Turn {
 
   get isOn() {
     return this.#track !== null && this.#track === this.#lessons.track;
+  }
+
+  /** Whether the task is done with the slider, within the lesson. */
+  get isAtSlider() {
+    return this.isOn && this.#track?.lesson.nextIn === 'slider';
+  }
+
+  /** The answer to the task that the user is working on, or '' if it has none. */
+  get answer() {
+    return this.#track && this.isOn ? answerWords(this.#track) : '';
+  }
+
+  toggleAnswer() {
+    this.showsAnswer = !this.showsAnswer;
+    this.#app.refresh();
   }
 
   /** The task that the user is working on, or ''. */
@@ -70,6 +87,7 @@ export class Turn {
     if (!track?.over) return;
     const { nextIn } = track.lesson;
     if (lessons.showsSummary) lessons.toggleSummary();
+    this.showsAnswer = false;
     // The editor states its own task.
     if (nextIn === 'program' && nextIn in app.gate.actions) return app.press(nextIn);
     if (nextIn !== 'slider') return this.#handOver(track);
@@ -77,7 +95,33 @@ export class Turn {
     if (this.#showsWhatIf) await app.press('closeWhatIf');
     this.#track = track;
     this.#awaitsSlider = true;
+    app.session.writeAddress();
     app.refresh();
+  }
+
+  /**
+   * Continues a task in the run on screen.
+   * @param {Track} track
+   */
+  resume(track) {
+    track.place = track.lesson.steps.length - 1;
+    track.pause();
+    this.#track = track;
+    this.#protocol = this.#app.setup.protocol;
+    this.#isRegrouped = this.showsAnswer = false;
+    this.#keepPicture();
+    this.#app.refresh();
+  }
+
+  /**
+   * Leaves the task's run to free play, whose story then lists the lesson's actions too. A run that only the task's
+   * own picture explains starts over instead.
+   */
+  async end() {
+    const app = this.#app;
+    const needsPicture = this.isOn && app.view.turnStart !== null && this.#track?.lesson.nextView?.isPlain;
+    app.view.turnStart = null;
+    if (needsPicture) await app.fresh(app.setup, false);
   }
 
   /**
@@ -178,6 +222,12 @@ export function taskWords(track) {
   const { click, openCard } = words.lesson.gestures;
   return track.words(filled(wordsOf(track.lesson).next, { click: click[device], openCard: openCard[device] }));
 }
+
+/**
+ * Returns the answer to a lesson's task, or '' if it has none.
+ * @param {Track} track
+ */
+export const answerWords = (track) => track.words(wordsOf(track.lesson).nextAnswer ?? '');
 
 /**
  * Returns “Your turn: …”, or '' if the lesson sets no task.

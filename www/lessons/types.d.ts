@@ -232,6 +232,8 @@ export interface Words {
   slider?: { label: string; result: string };
   /** The task of “Your turn”. A sentence can begin with `{click}` or `{openCard}`, which suit the device in use. */
   next: string;
+  /** What Show the answer says: one or two sentences, with the reason. It must hold whenever the task is done as worded. */
+  nextAnswer?: string;
 }
 
 /** How often something happens, over seeds. */
@@ -266,6 +268,8 @@ export interface Lesson {
   slider?: Slider;
   /** Where the task in `words.next` is done. Default: in free play. */
   nextIn?: 'slider' | 'program';
+  /** The editor's challenge that the last step offers. */
+  challenge?: string;
   /** The step at whose end a task in free play starts. Default: the last. */
   nextFrom?: string;
   /** A task keeps that step's `places`. This adds those of hidden nodes, and the marks that the task asks about. */

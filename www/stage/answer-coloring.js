@@ -38,9 +38,20 @@ const colorings = new WeakMap();
 
 /**
  * @param {import('../engine/types.js').ActionQuestion} question
+ * @param {boolean} hasCards Whether cards stand beside the nodes. They show a replica's whole value, of which its face
+ *   could repeat only a part.
  * @returns {Coloring}
  */
-export function answerColoring(question) {
+export function answerColoring(question, hasCards) {
+  const coloring = cachedColoring(question);
+  return hasCards && question.kind === 'replicas' ? { ...coloring, lines: () => [] } : coloring;
+}
+
+/**
+ * @param {import('../engine/types.js').ActionQuestion} question
+ * @returns {Coloring}
+ */
+function cachedColoring(question) {
   const { answers } = question;
   const [yesLook, pausedYesLook] = accusesLiveNodes(question)
     ? [LOOKS.verdict, PAUSED_VERDICT]

@@ -88,12 +88,12 @@ export class Repertoire {
     return this.#colorings.flatMap((colorings) => colorings(frame, groups));
   }
 
-  /** What they tell now. @param {Frame} frame @param {{ color: string, eyes: number } & import('./question.js').QuestionView} view @param {Groups} groups */
+  /** What they tell now. @param {Frame} frame @param {{ color: string, eyes: number, cards?: readonly unknown[] } & import('./question.js').QuestionView} view @param {Groups} groups */
   coloringOf(frame, view, groups) {
     const all = this.colorsFor(frame, groups);
     const chosen = all.find(({ reigns }) => reigns?.(view)) ?? all.find(({ name }) => name === view.color) ?? all[0];
     if (chosen === all[0] && showsOperation({ frame, view })) return RUNNING;
     const question = chosen === all[0] && questionOf(frame, view);
-    return question ? answerColoring(question) : chosen;
+    return question ? answerColoring(question, Boolean(view.cards?.length)) : chosen;
   }
 }

@@ -282,8 +282,8 @@ test('the nodes that answer a read in place of its replicas are tagged', () => {
   const run = open(
     'protocol dynamo; nodes 6; seed 1; at 1s put 1; at 3s partition 1-3 | 4-6; at 5s put 6; at 12s get 2',
   );
-  assert.deepEqual(run.stageAt(12.05).tags.slice(0, 3), ['replica', 'stand-in', 'stand-in']);
-  assert.ok(!run.stageAt(2).tags.includes('stand-in'));
+  assert.deepEqual(run.stageAt(12.05).tags.slice(0, 3), ['replica', 'fallback', 'fallback']);
+  assert.ok(!run.stageAt(2).tags.includes('fallback'));
 });
 
 test('a removal’s arrows name the removal', () => {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { COURSE } from '../../../www/lessons/course.js';
 import { rehearse } from '../../../www/lessons/rehearse.js';
 import { stepFigure } from '../../../www/lessons/step-figure.js';
-import { scriptsOf, shownOn, takesOf } from '../../../www/lessons/takes.js';
+import { scriptsOf, shownOn } from '../../../www/lessons/takes.js';
 import { Track } from '../../../www/lessons/track.js';
 import { runVariation, valueText, variedCaption, variedScript, variedTakes } from '../../../www/lessons/variation.js';
 import { words } from '../../../www/words/words.js';
@@ -12,6 +12,7 @@ import { LONGEST } from '../lessons/check.js';
 import { glue, load } from '../lessons/load.js';
 import { block } from '../lessons/markdown.js';
 import { isSelected } from '../lessons/selected.js';
+import { variationsOf } from '../lessons/variations.js';
 import { everyNth } from '../sampling.js';
 
 const steps = (values) => values.slice(1).map((value, i) => (value === values[i] ? 0 : value - values[i]));
@@ -19,14 +20,6 @@ const TRENDS = {
   rises: (values) => steps(values).every((step) => step >= 0) && values.at(-1) > values[0],
   falls: (values) => steps(values).every((step) => step <= 0) && values.at(-1) < values[0],
 };
-
-async function variationsOf(lesson) {
-  const setup = glue.parse_scenario(lesson.scenario);
-  const play = (script) => rehearse(glue, script);
-  const takes = takesOf(scriptsOf(lesson, setup).map(([name, script]) => [name, play(script)]));
-  const positions = lesson.slider.values.map((_, index) => runVariation(lesson, { setup, takes, index }, play));
-  return { takes, variations: await Promise.all(positions) };
-}
 
 for (const lesson of everyNth(
   process.env.LESSON ? 1 : 3,

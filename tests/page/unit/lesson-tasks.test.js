@@ -2,41 +2,13 @@
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressOf } from '../../../www/lessons/address.js';
 import { COURSE } from '../../../www/lessons/course.js';
 import { LOOKS } from '../../../www/stage/colors.js';
 import { faceOf } from '../../../www/stage/marks/nodes.js';
 import { loadLanguage, speak, words } from '../../../www/words/words.js';
-import { app, caption, frame, press } from '../app/app.js';
-import '../../../www/lessons/mount.js';
+import { app, frame, press } from '../app/app.js';
 import { isSelected } from '../lessons/selected.js';
-
-/** Longer than any glide. */
-const GLIDE_MS = 1500;
-
-async function until(isDone) {
-  for (let frames = 0; !isDone(); frames++) {
-    assert.ok(frames < 300, `Stuck at “${caption()}”`);
-    await frame();
-  }
-}
-
-async function openStep({ id, steps }, name) {
-  const place = steps.findIndex((step) => step.name === name);
-  history.pushState(null, '', addressOf(id, place));
-  dispatchEvent(new window.PopStateEvent('popstate'));
-  await until(() => document.querySelector(`.lesson:not(.exploring)[data-step="${id}/${place + 1}"]`));
-  await frame(GLIDE_MS);
-}
-
-async function beginTask(lesson) {
-  await openStep(lesson, lesson.steps.at(-1).name);
-  const buttons = [...document.querySelectorAll('.lesson button')];
-  buttons.find(({ textContent }) => textContent.trim() === words.lesson.playOn).click();
-  await until(() => app.view.hasTask && app.run.playing);
-  await frame();
-  await frame(GLIDE_MS);
-}
+import { beginTask, GLIDE_MS, openStep, pressInLesson, until } from '../lessons/student.js';
 
 /** Returns each node's place, from 0 to 1 within the box around these nodes. The story's column narrows that box. */
 function arrangementOf({ x, y }, indexes) {
@@ -51,7 +23,10 @@ const distance = (a, b) => Math.hypot(a[0] - b[0], a[1] - b[1]);
 const listedLines = () => [...document.querySelectorAll('.story > ol > li')].map((line) => line.textContent.trim());
 const lessonOf = (id) => COURSE.find((lesson) => lesson.id === id);
 
-for (const lesson of COURSE.filter(({ id, nextIn, nextShow }) => !nextIn && !nextShow && isSelected(id))) {
+// A task with a ring of its own moves all members onto it, and is tested below.
+const KEPT = COURSE.filter(({ nextIn, nextShow, nextView }) => !nextIn && !nextShow && !nextView?.ring);
+
+for (const lesson of KEPT.filter(({ id }) => isSelected(id))) {
   test(`the task of ${lesson.id} keeps the nodes’ arrangement, and lists none of its setup`, async () => {
     const step = lesson.steps.find(({ name }) => name === lesson.nextFrom) ?? lesson.steps.at(-1);
     assert.ok((step.show ?? lesson.show ?? ['stage']).includes('stage'), 'the step has drawn this run on the stage');
@@ -129,4 +104,53 @@ test('lessons have the dots and the colors of free play', async () => {
   assert.deepEqual(looks(1, 2), [LOOKS.verdict, LOOKS.doubt]);
   await openStep(lessonOf('swim'), 'end');
   assert.deepEqual(looks(1, 3), [LOOKS.knows, LOOKS.down]);
+});
+
+test('every member of Dynamo’s ring stands on it, and a cart changes only when the write arrives', async () => {
+  await beginTask(lessonOf('dynamo'));
+  const { center, radii } = app.view.ring.oval;
+  const distances = Object.values(app.view.places).map(([x, y]) =>
+    Math.hypot((x - center[0]) / radii[0], (y - center[1]) / radii[1]).toFixed(1),
+  );
+  assert.deepEqual(distances, Array(8).fill('1.0'));
+  const { range_node: nodes, range_last: tokens } = app.run.shown;
+  const byToken = [...nodes.keys()].sort((a, b) => tokens[a] - tokens[b]).map((k) => nodes[k]);
+  const angleOf = (node) => Math.atan2(app.view.places[node][1] - center[1], app.view.places[node][0] - center[0]);
+  const clockwise = byToken.toSorted((a, b) => angleOf(a) - angleOf(b));
+  assert.ok([...clockwise, ...clockwise].join().includes(byToken.join()), String(clockwise));
+  assert.deepEqual(listedLines(), []);
+  const shownAt = (node) => [
+    faceOf(app.stage.scene, node - 1).lines,
+    app.view.cards.some((card) => card.node === node),
+  ];
+  assert.deepEqual(shownAt(4), [[], true]);
+  await press('put', [1], 'salad');
+  await frame(0);
+  assert.deepEqual(shownAt(4), [[], true]);
+});
+
+test('a task’s legend follows the latest question', async () => {
+  const legend = () => document.querySelector('.lesson > .lesson-legend').textContent;
+  await beginTask(lessonOf('replica-takes-over'));
+  assert.match(legend(), /serve/);
+  await press('restart');
+  await until(() => /node 1 is back/.test(legend()));
+  assert.doesNotMatch(legend(), /serve/);
+});
+
+test('leaving the task on corrupt gossip leaves a run in which a write spreads', async () => {
+  await beginTask(lessonOf('poisoned'));
+  pressInLesson(words.lesson.leave);
+  await until(() => !app.view.hasTask && app.run.acts.length === 0);
+  await press('inject');
+  await until(() => app.run.shown.knows === 3);
+  assert.match(listedLines().join(), /^Injected/);
+});
+
+test('leaving another task keeps its run, and lists the lesson’s actions', async () => {
+  await beginTask(lessonOf('split-and-heal'));
+  pressInLesson(words.lesson.leave);
+  await until(() => !app.view.hasTask);
+  await frame();
+  assert.match(listedLines().join(), /Healed/);
 });

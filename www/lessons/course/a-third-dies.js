@@ -66,6 +66,9 @@ export default {
       'Simulated at that size, a zone outage takes two and a half minutes to repair: 333 replicas request ' +
       'votes at once, and each loser waits a minute.',
     next: 'Press Restart to give zone 1 power again. Which role do its former masters get?',
+    nextAnswer:
+      'They become replicas. Their own replicas have taken over their slots with higher epochs, and Redis does not ' +
+      'hand a role back.',
   },
   scenario: 'gossip 6; protocol redis; nodes 30; seed 5; set node-timeout 2s',
   views: { shards: shardsView },

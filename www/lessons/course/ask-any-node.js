@@ -62,6 +62,9 @@ export default {
       result: 'One second after the move, {stale} of 8 nodes are typically stale. Rounds per second: {rate}.',
     },
     next: 'Drag the slider to shorten the rounds. When is no node stale after one second?',
+    nextAnswer:
+      'Typically at 250 ms between rounds. Four rounds then fit in one second, which is usually enough for eight ' +
+      'nodes, but there are four times as many exchanges.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 8; seed 7; set mode push-pull; set clock rounds',
   view: ASKING,

@@ -93,6 +93,9 @@ export default {
       result: 'False positives here: {mistakes}. With steady heartbeats, detecting a crash takes {detection}.',
     },
     next: 'Drag the slider until the false positives stop. How long does detection take then?',
+    nextAnswer:
+      'They stop at a threshold of 14, and detection then takes 32 s instead of 18 s. The threshold has to tolerate ' +
+      'the longest pause, so a crash must last longer than that.',
   },
   // Without uptime, the mean comes from the gaps on screen.
   scenario: [

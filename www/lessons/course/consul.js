@@ -128,6 +128,9 @@ const lesson = {
       result: 'With {value} s, answers are stale for {delay}. A node that only pauses for 6 s {fate}.',
     },
     next: 'Drag the slider to 2 s. The answers recover sooner, but what happens to a node that pauses?',
+    nextAnswer:
+      'A node that pauses for 6 s is wrongly declared dead. The timeout runs out before it can resume and refute ' +
+      'the suspicion.',
   },
   scenario:
     'gossip 6; protocol consul; nodes 8; seed 14048; set services 4; set suspicion-mult 4; set latency 20ms..30ms',

@@ -125,6 +125,9 @@ export default {
       result: 'With a 1 in {value} chance of stopping, {sent} messages miss {missing} of {nodes} nodes.',
     },
     next: 'Drag the slider to 3, so that nodes stop later. How many are still missed?',
+    nextAnswer:
+      'Typically about 15 of 1,000, down from about 170. Nodes spread for longer and send more than twice the ' +
+      'messages, but the rumor still dies out too early.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 10; set mode push; set clock rounds; set stop coin; set k ${K}`,
   view: { color: 'spreading' },

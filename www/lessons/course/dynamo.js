@@ -38,6 +38,25 @@ const HINTS = {
     { ...HINT, node: SECOND_FALLBACK, title: 'forFour' },
   ],
 };
+/** A task can send a hint to any member, so all of them stand on its ring. */
+const TASK_TURNS = { 2: 0.8, 3: 0.93, 4: 0.07, 5: 0.21, 7: 0.33, 8: 0.43, 6: 0.52, 1: 0.61 };
+const UPRIGHT_TASK_TURNS = { 2: 0, 3: 0.14, 4: 0.27, 5: 0.39, 7: 0.5, 8: 0.61, 6: 0.73, 1: 0.86 };
+/** @type {import('../../stage/staging.js').RingSpec} */
+const TASK_RING = {
+  ...RING,
+  oval: { center: [56, 49], radii: [25, 36], key: 0.675 },
+  upright: { center: [50, 49], radii: [39, 33], key: 0.93 },
+};
+/** @type {import('../types.js').StageView} */
+const TASK = {
+  ring: TASK_RING,
+  places: onRing(TASK_RING.oval, Object.entries(TASK_TURNS)),
+  upright: onRing(TASK_RING.upright, Object.entries(UPRIGHT_TASK_TURNS)),
+  cards: [
+    ...CARTS.map((card) => (card.node === 3 ? { ...card, side: /** @type {const} */ ('left') } : card)),
+    ...[FALLBACK, SECOND_FALLBACK, 8, 6, CLIENT].map((node) => ({ ...HINT, node })),
+  ],
+};
 const RETRY_TIMERS = [FALLBACK, SECOND_FALLBACK].map((node) => ({ node, id: 'retry-and-handoff', label: 'retry' }));
 const MESSAGES = { write: { row: 'key' }, written: { label: 'ack' }, found: { row: 'value' } };
 /** @type {import('../types.js').StageView} */
@@ -76,7 +95,7 @@ export default {
   id: 'dynamo',
   minutes: 4,
   terms: ['consistentHashing', 'quorum', 'hintedHandoff'],
-  nextView: { ring: RING, places: { 6: [6, 86], 8: [20, 86] }, upright: { 6: [8, 3], 8: [8, 94] } },
+  nextView: TASK,
   words: {
     name: 'Dynamo: hinted handoff',
     goal: 'Trace a write to Dynamo’s replicas, and work out when it reaches its quorum.',
@@ -131,6 +150,9 @@ export default {
       'many tokens each. Gossip spreads only ring membership, which a crash does not change. DynamoDB is a different ' +
       'system: it elects leaders and does not gossip.',
     next: '{click} node 3 to kill it. {openCard} node 1 and choose “Add to cart”. Who keeps the hint?',
+    nextAnswer:
+      'Node 5. It is the first node after the three replicas in the preference list, so it is the fallback for node ' +
+      '3.',
   },
   scenario: `${CART_SCENARIO}; set retry-interval 1s; set latency 40ms..60ms`,
   view: {
@@ -205,7 +227,7 @@ export default {
     carts(write).every(({ node }) => REPLICAS.includes(node)) &&
     [undefined, ...CRASHED].map((owner) => withSoup(hint, owner)).join() ===
       [COORDINATOR, FALLBACK, SECOND_FALLBACK].join() &&
-    ringOrder(write).slice(0, PREFERENCE_LIST.length).join() === PREFERENCE_LIST.join() &&
+    ringOrder(write).join() === [...PREFERENCE_LIST, 8, 6, CLIENT].join() &&
     stale.messages.some(({ from, to, at }) => CRASHED.includes(from) && to === CLIENT && at === stale.at) &&
     !withSoup(stale).some((node) => CRASHED.includes(node)) &&
     CRASHED.every((owner) => carts(handoff, owner).length === 0),

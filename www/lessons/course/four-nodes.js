@@ -42,7 +42,7 @@ export default {
       ],
       end: [
         'Every node that has {sushi} passes it on.',
-        'This time it takes {again} to reach everyone: round {idle} reached no new node.',
+        'By chance, round {idle} reached no new node, so this took {again}. Three are enough in {three} of runs.',
       ],
     },
     question: 'How many rounds will it most likely take to reach all four?',
@@ -52,6 +52,7 @@ export default {
       many: '10 or more',
     },
     result: '{rounds}',
+    so: 'Three are enough in {three} of runs.',
     why:
       'Any node can write, and every node that has the update helps spread it. Peers are random, so the time ' +
       'varies: three rounds were enough in {three} of {runs} runs.',
@@ -63,6 +64,9 @@ export default {
       'a paused node’s write gets its number on resuming. Nodes share no such counter, so independent writers ' +
       'need a merge rule.',
     next: 'Inject five updates, waiting for 4 of 4 each time. How much does the number of rounds vary?',
+    nextAnswer:
+      'It usually takes 2 to 4 rounds, most often 3. Peers are chosen at random, so some messages go to nodes that ' +
+      'already have the update.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 42810; set mode push; set clock rounds',
   steps: [

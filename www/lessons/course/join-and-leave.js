@@ -104,6 +104,9 @@ export default {
       'several. A probe here has two helpers, no TCP fallback and a fixed suspicion timeout. In {missed} of runs, ' +
       'gossip misses a node, and the departure takes seconds too.',
     next: 'Press Restart to bring node 5 back. How long until everyone knows?',
+    nextAnswer:
+      'Typically less than a second. A restarted node announces itself and gossip spreads that, so no timeout has ' +
+      'to run out.',
   },
   terms: ['membership'],
   scenario:

@@ -54,6 +54,9 @@ export default {
       result: 'B was written 2 s after A. With clock 1 ahead by {value}, both nodes keep {kept}.',
     },
     next: 'Drag the slider down until B survives. How far ahead is clock 1 then?',
+    nextAnswer:
+      '1 s on this slider. B was written 2 s after A, so it keeps the higher timestamp as long as clock 1 is less ' +
+      'than 2 s ahead.',
   },
   scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge last-writer; set mode push; set latency 600ms',
   show: [HISTORY],

@@ -92,6 +92,9 @@ const lesson = {
       result: '{value}: node 1 typically {fate}. A real crash takes {detection} to detect.',
     },
     next: 'Drag the slider to the shortest timeout at which node 1 keeps its role.',
+    nextAnswer:
+      '4 s on this slider. The partition lasts only 3 s, so it heals before any node suspects node 1, but a real ' +
+      'crash now takes twice as long to detect.',
   },
   terms: ['partition', 'failover'],
   scenario: 'gossip 6; protocol redis; nodes 6; seed 127; set node-timeout 2s',

@@ -45,6 +45,7 @@ export default {
   id: 'lost',
   minutes: 4,
   terms: ['antiEntropy'],
+  challenge: 'anti-entropy',
   nextFrom: 'spread',
   words: {
     name: 'Loss and anti-entropy',
@@ -95,6 +96,9 @@ export default {
       result: 'At {value} loss, the rumor typically misses {left} of {nodes} nodes. Anti-entropy reaches them all.',
     },
     next: 'Inject a few rumors, one at a time. How much does their reach vary? Then try Anti-entropy.',
+    nextAnswer:
+      'Most rumors miss a few of the 16 nodes, and one can die out early, because each node stops after four sends. ' +
+      'Anti-entropy never stops, so it reaches all 16.',
   },
   scenario:
     `gossip 6; protocol rumor; nodes ${NODES}; seed 109; set mode push; set stop sends; set k 4; set loss 50%; ` +

@@ -58,6 +58,9 @@ export default {
       'writes add up to {total}. Unlike the game of Telephone, gossip copies values exactly. Dynamo takes ' +
       'another approach: it keeps conflicting versions for the client to merge.',
     next: 'Node 2 has incremented. Press Inject twice for node 1, then Heal. What is the total?',
+    nextAnswer:
+      'The total is 5: node 1 has counted 3, and node 2 has counted 2. The merge keeps the maximum of each node’s ' +
+      'count, so no increment is lost or counted twice.',
   },
   scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
   steps: [

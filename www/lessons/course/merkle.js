@@ -65,6 +65,9 @@ export default {
       'millions of keys that any node may write. The hash of an entry’s key picks its bucket, so both nodes use ' +
       'the same one. An empty bucket hashes to 000.',
     next: 'Press Partition, then Inject twice. How many of node 1’s eight leaves change?',
+    nextAnswer:
+      'Two, one for each new key. A write changes only its key’s leaf and the hashes above it, so the other six ' +
+      'leaves still match.',
   },
   scenario:
     'gossip 6; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare merkle; set merkle-fanout 2; ' +

@@ -45,6 +45,9 @@ export default {
       'Messages that end at a bar were sent to the crashed node. The other nodes do not know that it is ' +
       'down and keep gossiping. Ask what would happen if every update had to pass through node 3.',
     next: '{click} node 2 to kill it too, then press Inject. Does node 4 still get the update?',
+    nextAnswer:
+      'Yes, though it can take several rounds. Node 1 picks a new random peer in every round, and one pick in three ' +
+      'is node 4.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 590; set mode push; set clock rounds',
   view: { counts: false, traffic: { kinds: [] } },

@@ -49,6 +49,9 @@ export default {
       'needs no recovery code, and it works with an empty disk too. If nodes stop forwarding old updates, node 3 ' +
       'may never be told. That is the reason for anti-entropy, the subject of the next lesson.',
     next: 'Press Kill, then Inject. Wait for 3 of 3, then Restart. Whom does that node pull from?',
+    nextAnswer:
+      'From a random peer, within one round. All three peers have the update, so its first pull succeeds, whichever ' +
+      'it asks.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 184; set mode push; set clock rounds',
   view: { counts: false },

@@ -111,6 +111,9 @@ export default {
       'the load per node stays nearly constant. On average, a node gets one request per second, and one ' +
       'reply to its own.',
     next: 'The master is down. Press Restart: does node 3’s update get through now?',
+    nextAnswer:
+      'Yes, within about 2 s. Node 3 still has the update and hands it to the master, and the others get it with ' +
+      'their next poll.',
   },
   scenario: `gossip 6; protocol central; nodes ${NODES}; seed 1; set latency 100ms..200ms`,
   steps: [

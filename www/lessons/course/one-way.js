@@ -91,6 +91,9 @@ export default {
       'TCP fallback. The timeout is a fixed 4 s: in a few runs, one node misses a refutation and declares a healthy ' +
       'peer dead. Lifeguard, which Consul uses, guards against that by waiting longer on an unconfirmed suspicion.',
     next: 'Node 4 is blocked and declared dead. Press Heal: is that enough to bring it back?',
+    nextAnswer:
+      'No. Node 4 and the others have declared each other dead, and nobody probes a dead node, so it has to join ' +
+      'again.',
   },
   scenario:
     'gossip 6; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +

@@ -59,6 +59,9 @@ export default {
       result: 'With four partners each and {value} down, the update reaches {reached} of {live} live nodes.',
     },
     next: '{click} two more nodes to kill them and split the ring. Then press Inject to check.',
+    nextAnswer:
+      'Kill a neighbor of each dead node, such as nodes 5 and 11. A link skips only one node, so two gaps of two ' +
+      'nodes split the ring, and the update stays on its side.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 7; topology ring; set mode push-pull`,
   view: { places: PLACES, paths: 'plain', counts: false, traffic: { kinds: [] } },

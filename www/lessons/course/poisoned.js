@@ -83,6 +83,9 @@ export default {
       'restart them. The corrupted version number is our illustration, not a detail from that incident. A receiver ' +
       'discards a datagram with a bad checksum, so it is drawn like a lost message. Later gossip makes up for it.',
     next: 'Checksums are off again. Kill all three nodes, then restart them. Is the corrupt version gone?',
+    nextAnswer:
+      'No. A restart keeps a node’s data, so the corrupt version comes back, and only wiping all three nodes at ' +
+      'once removes it.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 3; seed 1; set mode push-pull; set stop never; set checksum off',
   view: {

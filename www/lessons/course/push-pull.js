@@ -145,6 +145,9 @@ export default {
       result: 'For a {value}-byte update, push sends {pushBytes} and pull {pullBytes}. Pull’s requests stay the same size.',
     },
     next: 'Drag the slider to make the update tiny. Does pull still send less than push?',
+    nextAnswer:
+      'No. With a 1-byte update, pull sends about 1.6 times as many bytes as push, because its requests do not ' +
+      'shrink with the update.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 12; seed 6; set mode push; set clock rounds',
   steps: [

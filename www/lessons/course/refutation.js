@@ -65,6 +65,9 @@ export default {
       'paused node wait in its inbox. As in the SWIM paper, claims here only piggyback on pings and acks. ' +
       'memberlist also sends separate gossip messages, which spread them faster.',
     next: '{openCard} node 3 and choose Pause. Once it is suspected, resume it. What is its number then?',
+    nextAnswer:
+      'Its incarnation number goes from 2 to 3. Only a higher number overrides the new suspicion, which is about ' +
+      'incarnation 2.',
   },
   terms: ['incarnation'],
   scenario:

@@ -58,6 +58,9 @@ export default {
       'second message can carry data too (Scuttlebutt: van Renesse et al. 2008). This works because each entry ' +
       'has a single writer. Here an entry is 1 kB, and only node 1 starts exchanges.',
     next: 'Press Partition, Inject twice, then Heal. Which version does each digest name?',
+    nextAnswer:
+      'Node 1’s digest names version 9, and node 2’s names version 7. So node 1 sends only the two new entries, 8 ' +
+      'and 9.',
   },
   scenario:
     'gossip 6; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare versions; set keys 16; ' +

@@ -1,3 +1,4 @@
+import { BELIEF } from '../../engine/frame.js';
 import { decimal } from '../../words/words.js';
 import { lasted, servedBy } from '../reading.js';
 import { wordsOf } from '../takes.js';
@@ -24,6 +25,13 @@ const VOTES = /** @type {const} */ ({ node: REPLICA, id: 'votes', side: 'above' 
 /** @param {number} us */
 const inSeconds = (us) => `${decimal(us / 1e6, 1)} s`;
 
+/**
+ * Returns what a node believes of the crashed master.
+ * @param {import('../types.js').Moment} moment
+ * @param {number} node
+ */
+const beliefOf = ({ beliefs, frame }, node) => beliefs[(node - 1) * frame.nodes + MASTER - 1];
+
 /** @type {import('../types.js').Lesson} */
 const lesson = {
   id: 'replica-takes-over',
@@ -39,7 +47,7 @@ const lesson = {
       calm: 'Redis master 1 holds a shard: a third of the key slots. If it crashes, who promotes its replica?',
       guess: [
         'Master 1 crashes, and master 2’s PING gets no reply.',
-        'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.',
+        'After 2 s, both masters mark node 1 PFAIL: possibly failed. Neither has told the other yet.',
       ],
       report: [
         'Every PING reports which nodes its sender suspects.',
@@ -56,13 +64,13 @@ const lesson = {
       ],
       end: [
         'The same failover again, without a pause.',
-        'Two of three masters voted, after {suspicion} to suspect node 1 and {wait} of random delay.',
+        'Two of three masters voted, after {suspicion} to suspect node 1 and the replica’s wait.',
       ],
     },
-    question: 'Who must suspect node 1 before it counts as dead?',
+    question: 'Who must agree before master 2 declares node 1 dead?',
     options: {
       one: 'Any one master',
-      replica: 'Its replica',
+      replica: 'Node 1’s replica',
       majority: 'A majority of masters',
       all: 'Every live node',
     },
@@ -96,6 +104,9 @@ const lesson = {
       result: '{value}: failover typically takes {outage}. A master that pauses for 5 s {fate}.',
     },
     next: 'Press Restart to bring node 1 back. Does it become a master again?',
+    nextAnswer:
+      'No, it becomes a replica of node 4. Node 4 claims the same slots with a higher epoch, and the higher epoch ' +
+      'wins.',
   },
   terms: ['failover', 'pfail'],
   scenario: 'gossip 6; protocol redis; nodes 6; seed 16; set node-timeout 2s',
@@ -189,14 +200,14 @@ const lesson = {
   facts: ({ main, replay }) => ({
     outage: inSeconds(lasted(replay.end)),
     suspicion: inSeconds(lasted(main.guess)),
-    wait: inSeconds(lasted(main.wait)),
   }),
   /** `picked` checks that one master’s suspicion is not enough, and that a second one’s is. */
   answer: () => 'majority',
   holds: ({ replay: { end } }) =>
     end.came && lasted(end) > 2.7e6 && lasted(end) < 5.3e6 && servedBy(end, 0).join() === String(REPLICA),
-  /** Master 2 suspects node 1 without a majority, and is then the first to count one. */
+  /** Both masters suspect node 1 before either counts a majority, and master 2 is then the first to. */
   picked: ({ main, replay }) =>
+    [COUNTER, REPORTER].every((node) => beliefOf(main.guess, node) === BELIEF.SUSPECT) &&
     main.guess.frame.dead[MASTER - 1] === 0 &&
     main.report.frame.dead[MASTER - 1] === 1 &&
     lasted(main.report) < 1000 &&

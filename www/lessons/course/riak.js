@@ -67,6 +67,9 @@ export default {
       'seed, they coincide with the links of the flood. Key ownership is gossiped separately, and stored values ' +
       'are compared with Merkle trees.',
     next: 'Press Restart to bring node 3 back. Does it get the update that it missed?',
+    nextAnswer:
+      'Yes, typically within about a second. A peer keeps announcing the update with IHAVE, so node 3 asks for it ' +
+      'with GRAFT.',
   },
   scenario: `gossip 6; protocol riak; nodes ${NODES}; seed 1139; set latency 50ms`,
   view: {

@@ -132,6 +132,9 @@ export default {
       'would close. Redis waits for its next ping, the timeout, and a majority: {redis} in all. Riak checks every 15 ' +
       's, and gives up after four checks without a message: {riak}.',
     next: 'This is Cassandra. {openCard} node 1 and choose Pause. When do all declare it dead?',
+    nextAnswer:
+      'Typically after 20 to 30 s. Each node decides alone, once the silence since the last heartbeat that it heard ' +
+      'of pushes φ over the threshold.',
   },
   scenario:
     `gossip 6; protocol consul; nodes ${NODES}; seed 13; ` +

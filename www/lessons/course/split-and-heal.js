@@ -63,6 +63,9 @@ export default {
       'This is why Cassandra, Consul, and Riak all have an anti-entropy mechanism. If nodes never stopped ' +
       'forwarding, {never} of 8 would say {sushi} after ten rounds, at the cost of endless duplicates.',
     next: 'Anti-entropy is on. Press Partition, then Inject. How many nodes get the update?',
+    nextAnswer:
+      'Only the 4 nodes on the writer’s side. Anti-entropy cannot cross a partition either, but it reaches the ' +
+      'other 4 after Heal.',
   },
   scenario:
     'gossip 6; protocol rumor; nodes 8; seed 20; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +

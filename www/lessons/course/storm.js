@@ -128,7 +128,7 @@ export default {
       ],
       cure: [
         'The cure: keep the probes, and restart only one node per second.',
-        'With probes and one restart per second, the queue stays short, and the storm never starts.',
+        'At one restart per second, the storm never starts. Slack’s 2022 outage inspired this lesson.',
       ],
     },
     question: 'Which happens first?',
@@ -178,6 +178,9 @@ export default {
         'At {value} per second, a refutation can queue for {wait}, and must then spread. Declared dead: {victims}.',
     },
     next: 'Drag the slider to two restarts per second. Is any healthy node declared dead?',
+    nextAnswer:
+      'Yes, one in this run. At twice the rate, a refutation can wait almost 6 s in the server’s queue, so it ' +
+      'spreads too late.',
   },
   scenario:
     'gossip 6; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +

@@ -90,6 +90,9 @@ export default {
       'Lifeguard, whose timeout shrinks as other nodes confirm the suspicion. The diagram shows only the events ' +
       'behind node 1’s verdict; the other nodes probe too. The seed was chosen so that node 1 is first.',
     next: '{openCard} node 5 and choose “Why?” to see how it decided that node 3 is dead.',
+    nextAnswer:
+      'Node 1 told it that node 3 is suspect. No refutation came, so node 5’s own timer ran out 4 s later, and it ' +
+      'declared node 3 dead.',
   },
   terms: ['indirectProbe'],
   scenario:

@@ -69,6 +69,9 @@ export default {
       'the last node has the update; the nodes cannot tell when that is. Plumtree, in the Riak lesson, combines ' +
       'the two: it sends along a tree, and repairs the tree by gossip.',
     next: 'Press Kill three times, then Inject. Does gossip still reach every running node?',
+    nextAnswer:
+      'Yes, it reaches all 11. Nodes keep picking new random peers, so a crash wastes some messages but blocks no ' +
+      'route.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set clock rounds; set mode push; set fanout 2`,
   view: { places: PLACES, counts: false, paths: 'plain' },

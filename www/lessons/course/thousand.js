@@ -84,6 +84,9 @@ export default {
       'were duplicates. Nearly all runs with 1,000 nodes take {expected}.',
     slider: { label: 'Nodes', result: 'The update typically reaches all {value} nodes in {typical}.' },
     next: 'Drag the slider to 100 nodes. How many rounds do they need?',
+    nextAnswer:
+      'Typically 6 rounds, against 10 for 10,000 nodes. The informed nodes multiply in every round, so ten times ' +
+      'the nodes adds only about 2 rounds.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
   show: ['stage', { kind: 'plot', plot: 'growth' }],

@@ -58,6 +58,9 @@ export default {
       result: 'Node 4 is down for 30 s. With tombstones kept for {value}, {pizza} ends up on {holders} of 4 nodes.',
     },
     next: 'Drag the slider to the shortest time that keeps {pizza} deleted.',
+    nextAnswer:
+      '35 s on this slider. A tombstone must outlast node 4’s 30 s of downtime, and then the time that anti-entropy ' +
+      'takes to reach it.',
   },
   scenario:
     'gossip 6; protocol anti-entropy; nodes 4; seed 12160; set merge tombstones; set grace 20s; set interval 2s',

@@ -87,6 +87,7 @@ export default {
       'replicas of masters 3 to 5 do not vote and are not drawn. Rejecting all requests is the default ' +
       '(cluster-require-full-coverage).',
     next: 'Pause the run, press Kill three times, then resume. Can two of five masters elect anyone?',
+    nextAnswer: 'No. A replica needs votes from a majority of all five masters, which is three, and only two are left.',
   },
   terms: ['epoch'],
   scenario:

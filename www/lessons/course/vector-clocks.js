@@ -42,6 +42,9 @@ export default {
       'clocks as dotted version vectors, and ' +
       'runs the application’s read, union and write as one request on node 2.',
     next: 'Press “Add to cart”. Which counter goes up, and is the merged version replaced?',
+    nextAnswer:
+      'The counter of the replica that coordinates the write goes up by one. The new clock includes all of the ' +
+      'merged one, so the new version replaces it.',
   },
   // With R = 1, a replica writes without waiting for a read, so the first step has a version to draw at once.
   scenario: `${CART_SCENARIO}; set r 1`,

@@ -90,6 +90,9 @@ export default {
       result: 'Fanout {value} typically takes {typical}, and sends {load} messages per round.',
     },
     next: 'Drag the slider to 12, four times fanout 3. Is it four times as fast?',
+    nextAnswer:
+      'No, only twice as fast: 4 rounds instead of 8, for four times the messages per round. The rounds shrink only ' +
+      'with the logarithm of the fanout.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
   show: ['stage', { kind: 'plot', plot: 'fanouts' }],

@@ -64,6 +64,9 @@ export default {
       result: 'When each child tells {value}, the rumor reaches {reached} of the 15 children.',
     },
     next: 'Press Inject to start another rumor. How many of the 15 does it reach this time?',
+    nextAnswer:
+      'Typically 12 to 14, and rarely all 15. Each child whispers only twice, and some whispers go to children who ' +
+      'already know.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 15; seed 89; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   views: { tree: treeView },

@@ -64,6 +64,9 @@ export default {
       result: 'False positives: {mistakes}. Time to detect the crash: {delay}.',
     },
     next: 'Drag the slider until the false positives stop. How soon is the crash detected then?',
+    nextAnswer:
+      'They stop at a timeout of 5 s, and the crash is then detected after 4.9 s. A timeout that outlasts runs of ' +
+      'lost heartbeats delays a true verdict just as much.',
   },
   terms: ['failureDetector', 'falsePositive'],
   scenario: 'gossip 6; protocol heartbeat; nodes 4; seed 1810; set timeout 2s; set loss 20%',

@@ -4,7 +4,7 @@ import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { stepNumber } from '../address.js';
 import { wordsOf } from '../takes.js';
-import { taskWords } from '../turn.js';
+import { answerWords, taskWords } from '../turn.js';
 
 /** @import { Chapter } from './handout-data.js' */
 
@@ -117,6 +117,7 @@ function answerKey(chapter) {
     termsOf(chapter).map(({ term, definition }) => labeled(term, definition)),
     labeled(words.speaker.notes, track.words(teacher)),
     labeled(words.handout.next, taskWords(track)),
+    labeled(words.speaker.answer, answerWords(track)),
   ];
 }
 

@@ -11,6 +11,7 @@ export default {
     minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
     finished: 'done',
     continue: (/** @type {string} */ name) => `Continue: ${name}`,
+    resume: (/** @type {string} */ name, /** @type {number} */ step) => `Continue: ${name}, step ${count(step)}`,
     begin: (/** @type {string} */ name) => `Start: ${name}`,
     groups: {
       four: 'The basics',
@@ -23,6 +24,20 @@ export default {
     close: 'Close',
     forget: 'Start over',
     unknown: (/** @type {string} */ id) => `There is no lesson “${id}”. Open Lessons for the full list.`,
+  },
+
+  review: {
+    title: 'Review',
+    hint: 'Open a lesson to see its question, the answer and the reason.',
+    missed: 'Predicted incorrectly',
+    others: 'Other finished lessons',
+    finished: 'Finished lessons',
+    prediction: 'You predicted',
+    answer: 'Answer',
+    withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (in the lesson: ${result})`,
+    task: 'Task',
+    taskAnswer: 'Solution',
+    replay: 'Play the lesson again',
   },
 
   lesson: {
@@ -45,6 +60,12 @@ export default {
     incorrect: 'Incorrect:',
     answer: 'Answer:',
     correct: 'Correct:',
+    seeWhy: 'See why',
+    mispredicted: (/** @type {string} */ guess, /** @type {string} */ answer) =>
+      `You predicted “${guess}”, but the answer is “${answer}”.`,
+    showAnswer: 'Show the answer',
+    hideAnswer: 'Hide the answer',
+    challenge: 'Challenge: write it yourself in Python',
     summary: 'Summary',
     steps: 'Steps',
     why: 'Why',

@@ -525,7 +525,7 @@ export const question = {
     replica: 'replica',
     leaderIs: (/** @type {number} */ node) => `${node} leads`,
     toHandOff: 'to hand off',
-    standIn: 'stand-in',
+    standIn: 'fallback',
     replicaWithHint: 'replica + hint',
     has: (/** @type {string[]} */ held) =>
       held.join(', ').length > MAX_TAG_CHARS

@@ -19,10 +19,6 @@ export default {
       'Planänderung: Knoten 3 schreibt „{sushi}“. Der Simulator vergibt Version 2.',
       'Knoten 3 schrieb „{sushi}“ und sendet es an Knoten 2. Die höhere Version gewinnt.',
     ],
-    end: [
-      'Jeder Knoten, der {sushi} hat, gibt es weiter.',
-      'Diesmal haben es alle nach {again}: Runde {idle} erreichte keinen neuen Knoten.',
-    ],
   },
   question: 'Nach wie vielen Runden haben es wohl alle vier?',
   options: {

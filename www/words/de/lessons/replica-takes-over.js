@@ -8,10 +8,6 @@ export default {
     'Antwort verdächtigt ihn Master 2.',
   steps: {
     calm: 'Redis-Master 1 hält einen Shard, ein Drittel der Slots. Wer befördert notfalls seine Replik?',
-    guess: [
-      'Master 1 stürzt ab, und das PING von Master 2 bleibt ohne Antwort.',
-      'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.',
-    ],
     report: [
       'Jedes PING meldet, wen sein Absender verdächtigt.',
       'PINGs tragen jeden Verdacht weiter: Auch Master 3 meldet PFAIL. Die Mehrheit macht daraus FAIL.',
@@ -25,15 +21,9 @@ export default {
       'Dann bittet sie die Master um ihre Stimmen.',
       'Zwei von drei Mastern wählen Knoten 4. Er übernimmt die Schlüssel von Knoten 1.',
     ],
-    end: [
-      'Derselbe Failover noch einmal, ohne Pause.',
-      'Zwei von drei Mastern stimmten zu, nach {suspicion} bis zum Verdacht und {wait} Wartezeit.',
-    ],
   },
-  question: 'Wer muss Knoten 1 verdächtigen, damit er als tot gilt?',
   options: {
     one: 'Irgendein Master',
-    replica: 'Seine Replik',
     majority: 'Die Mehrheit der Master',
     all: 'Jeder lebende Knoten',
   },

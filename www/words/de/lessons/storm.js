@@ -27,10 +27,6 @@ export default {
       'Mit Proben leert sich die Schlange wegen der Rückkopplung viel später.',
       'Die Schlange leerte sich viel später, und {victims} gesunde Knoten (markiert) wurden für tot erklärt.',
     ],
-    cure: [
-      'Die Lösung: Die Proben bleiben, und nur ein Knoten pro Sekunde startet neu.',
-      'Mit Proben und einem Neustart pro Sekunde bleibt die Schlange kurz, und der Sturm bleibt aus.',
-    ],
   },
   question: 'Was geschieht zuerst?',
   options: {

@@ -19,10 +19,6 @@ export default {
       'Cambio de menú: el nodo 3 escribe «{sushi}» y el simulador le asigna la versión 2.',
       'El nodo 3 escribió «{sushi}» y avisa al 2. Gana el número de versión mayor.',
     ],
-    end: [
-      'Cada nodo que tiene {sushi} lo reenvía.',
-      'Esta vez llega a todos en {again}: la ronda {idle} no alcanzó a ningún nodo nuevo.',
-    ],
   },
   question: '¿Cuántas rondas tardará, probablemente, en llegar a todos?',
   options: {

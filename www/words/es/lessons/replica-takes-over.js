@@ -6,10 +6,6 @@ export default {
     'sin respuesta, el maestro 2 sospecha de él.',
   steps: {
     calm: 'El maestro 1 tiene un shard: un tercio de los slots. Si cae, ¿quién asciende a su réplica?',
-    guess: [
-      'El maestro 1 se cae, y el PING del maestro 2 no recibe respuesta.',
-      'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.',
-    ],
     report: [
       'Cada PING indica de qué nodos sospecha su emisor.',
       'Los PING llevan las sospechas: el maestro 3 también avisa de PFAIL. Con mayoría, pasa a FAIL.',
@@ -23,15 +19,9 @@ export default {
       'Luego pide el voto a los maestros.',
       'Dos de tres maestros votan al nodo 4, que asume las claves del nodo 1.',
     ],
-    end: [
-      'El mismo relevo otra vez, sin pausas.',
-      'Votaron dos de tres maestros, tras {suspicion} hasta la sospecha y {wait} de espera aleatoria.',
-    ],
   },
-  question: '¿Quién debe sospechar del nodo 1 para darlo por muerto?',
   options: {
     one: 'Un maestro cualquiera',
-    replica: 'Su réplica',
     majority: 'La mayoría de los maestros',
     all: 'Todos los nodos vivos',
   },

@@ -27,10 +27,6 @@ export default {
       'Con sondeos, la realimentación hace que la cola se vacíe mucho más tarde.',
       'La cola se vació mucho más tarde, y {victims} nodos sanos (marcados) fueron declarados muertos.',
     ],
-    cure: [
-      'La solución: mantener los sondeos y reiniciar solo un nodo por segundo.',
-      'Con sondeos y un reinicio por segundo, la cola sigue corta y la tormenta no llega a empezar.',
-    ],
   },
   question: '¿Qué ocurre primero?',
   options: {

@@ -1,0 +1,15 @@
+// Runs every position of a lesson's slider.
+import { rehearse } from '../../../www/lessons/rehearse.js';
+import { scriptsOf, takesOf } from '../../../www/lessons/takes.js';
+import { runVariation } from '../../../www/lessons/variation.js';
+import { loadEngine } from './engine.js';
+
+const glue = await loadEngine();
+
+export async function variationsOf(lesson) {
+  const setup = glue.parse_scenario(lesson.scenario);
+  const play = (script) => rehearse(glue, script);
+  const takes = takesOf(scriptsOf(lesson, setup).map(([name, script]) => [name, play(script)]));
+  const positions = lesson.slider.values.map((_, index) => runVariation(lesson, { setup, takes, index }, play));
+  return { takes, variations: await Promise.all(positions) };
+}
