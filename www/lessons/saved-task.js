@@ -4,7 +4,7 @@ import { lessonCommandHooks } from './lesson-commands.js';
 /**
  * Returns the hooks that save a run's task, and the lesson's commands before it.
  * @param {import('../app.js').App} app
- * @param {import('../ui/on-demand.js').OnDemand<unknown, { lessons: import('./lessons.js').Lessons }>} course
+ * @param {import('../ui/on-demand.js').OnDemand<any, ReturnType<typeof import('./mount.js').mountLessons>>} course
  * @returns {import('../app.js').Hooks}
  */
 export function savedTaskHooks(app, course) {

@@ -20,7 +20,6 @@ export default {
       systems: 'Echte Systeme',
       further: 'Vertiefung: Redis',
     },
-    close: 'Schließen',
     forget: 'Von vorn anfangen',
     unknown: (/** @type {string} */ id) =>
       `Es gibt keine Lektion „${id}“. Alle, die es gibt, stehen oben unter „Lektionen“.`,

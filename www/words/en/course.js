@@ -21,7 +21,6 @@ export default {
       systems: 'Real systems',
       further: 'More on Redis',
     },
-    close: 'Close',
     forget: 'Start over',
     unknown: (/** @type {string} */ id) => `There is no lesson “${id}”. Open Lessons for the full list.`,
   },

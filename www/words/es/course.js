@@ -20,7 +20,6 @@ export default {
       systems: 'Sistemas reales',
       further: 'Para ampliar: Redis',
     },
-    close: 'Cerrar',
     forget: 'Empezar de cero',
     unknown: (/** @type {string} */ id) =>
       `No hay ninguna lección «${id}». Todas las que hay están arriba, en «Lecciones».`,
