@@ -26,7 +26,7 @@ export function summary(lessons, track) {
   const isMistake = lessons.study.isOn && prediction?.isCorrect === false;
   const correction = isMistake && text.mispredicted(track.option(prediction.guess), track.option(prediction.answer));
   return html`<section class="lesson-summary" aria-label=${text.summary} tabindex="0">
-    ${correction ? html`<p class="term" dir="auto"><b>${prediction.text}</b> ${correction}</p>` : nothing}
+    ${correction ? html`<p class="correction" dir="auto"><b>${prediction.text}</b> ${correction}</p>` : nothing}
     ${why ? html`<div><h2>${text.why}</h2><p dir="auto">${explanation}</p></div>` : nothing}
     ${terms.length > 0 ? html`<div class="terms"><h2>${text.terms(terms.length)}</h2>${entries}</div>` : nothing}
     <button type="button" class="button primary" dir="auto" @click=${() => lessons.turn.begin()}>${task}</button>
