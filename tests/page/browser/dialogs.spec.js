@@ -206,6 +206,7 @@ test('Share opens on its first tab, rounds its times, and names the file that it
   await press(page, words.share.copyLink);
   await expect(page.locator('#share > [aria-live]', { hasText: words.share.copied })).toHaveCount(1);
   await selectTab(page, words.share.tabs.figure);
+  await expect(page.getByRole('img', { name: words.share.preview }).locator('canvas')).toBeVisible();
   await expect(page.getByLabel(words.share.from)).toHaveValue('0.12');
   await expect(page.getByLabel(words.share.to)).toHaveValue(/^\d+(\.\d)?$/);
   await selectTab(page, words.share.tabs.data);

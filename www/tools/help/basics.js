@@ -44,7 +44,7 @@ export function basics(app, dialog) {
     <section class="help-tools"><h3>${toolsTitle}</h3>
       <ul>${offered.map((name) => tool(app, dialog, name))}</ul></section>
     <section class="help-real"><h3>${real.title}</h3>
-      <p>${real.about} ${real.install}</p>
+      <p>${real.about}</p>
       <p><code>gossip-node up 4</code> ${real.up}</p>
       <p><code>gossip-node class</code> ${real.class}</p></section></div>`;
 }

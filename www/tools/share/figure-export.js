@@ -26,6 +26,8 @@ export class FigureExport {
   /** Each end as shown, in seconds, and exactly, in microseconds. */
   #range = { from: timeOf(0), to: timeOf(0) };
   #fileName = '';
+  /** @type {HTMLCanvasElement | null} */
+  #preview = null;
   #error = '';
   #progress = 0;
   /** @type {AbortController | null} */
@@ -46,6 +48,7 @@ export class FigureExport {
     this.#figures = await this.#app.figures();
     this.#fileName = fileName;
     this.#index = 0;
+    this.#preview = null;
     this.#error = '';
     const start = acts[0]?.at ?? 0;
     const end = Math.max(shown.now, start + MIN_ROUNDS * shown.interval);
@@ -65,6 +68,16 @@ export class FigureExport {
     return this.#figures[this.#index];
   }
 
+  /** Draws the chosen figure as it would be saved. That is costly in a large cluster, so it waits for its tab. */
+  async drawPreview() {
+    const figure = this.#figure;
+    // Saving such a figure reports the error.
+    const canvas = await stillOf(figure, this.#app).catch(() => null);
+    if (figure !== this.#figure) return;
+    this.#preview = canvas;
+    this.#redraw();
+  }
+
   template() {
     const text = words.share;
     const app = this.#app;
@@ -74,6 +87,7 @@ export class FigureExport {
     const onSelect = (/** @type {{ target: HTMLSelectElement }} */ { target }) => {
       this.#index = target.selectedIndex;
       this.#redraw();
+      this.drawPreview();
     };
     const button = (
       /** @type {string} */ label,
@@ -82,7 +96,7 @@ export class FigureExport {
     ) =>
       html`<button type="button" class="button ${look}" ?disabled=${!make} @click=${() => make && this.#save(make)}>${label}</button>`;
     const videoLabel = this.#recording ? text.cancelVideo(percent(this.#progress)) : text.video;
-    return html`<div class="field"><label for="share-figure">${text.figure}</label>
+    return html`<div class="share-columns"><div><div class="field"><label for="share-figure">${text.figure}</label>
         <select id="share-figure" @change=${onSelect}>${this.#figures.map(({ label }) => html`<option>${label}</option>`)}</select></div>
       <section><h3>${text.picture}</h3>
         <div class="group">${button(text.png, () => this.#png(), 'primary')}${button(text.svg, svg && (() => svg(app, title(app))))}</div>
@@ -91,7 +105,8 @@ export class FigureExport {
         <div class="group fields">${this.#timeField('from')}${this.#timeField('to')}
           ${button(videoLabel, () => this.#toggleRecording())}</div>
         <p class="hint">${text.aboutClip}</p></section>
-      ${this.#error ? html`<p class="error" role="alert">${this.#error}</p>` : nothing}`;
+      ${this.#error ? html`<p class="error" role="alert">${this.#error}</p>` : nothing}</div>
+      <div class="share-preview" role="img" aria-label=${text.preview}>${this.#preview}</div></div>`;
   }
 
   /** @param {'from' | 'to'} end */

@@ -94,6 +94,7 @@ export class Share {
     const select = (/** @type {string} */ tab) => {
       this.#tab = tab;
       this.#draw();
+      if (tab === 'figure') this.#figures.drawPreview();
     };
     // Hidden tabs stay in the page, so that they keep what was typed or unfolded.
     const panel = (/** @type {string} */ tab, /** @type {unknown} */ content) =>
@@ -126,7 +127,7 @@ export class Share {
         </div>
         ${this.#shapeFields()}</section>`;
     const isFileFirst = this.#canSavePage && location.protocol === 'file:';
-    return html`<div class="share-send">
+    return html`<div class="share-columns">
       <div><p>${this.#shared.about}</p>${isFileFirst ? [this.#asFile(), asLink] : [asLink, this.#asFile()]}</div>
       <canvas class="code" role="img" aria-label=${say.code} ?hidden=${!scans}></canvas></div>`;
   }

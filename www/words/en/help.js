@@ -29,10 +29,10 @@ export const help = {
   },
   real: {
     title: 'Real nodes and phones',
-    about: 'The separate program gossip-node runs the same protocols on a real network.',
-    up: 'starts four real nodes on your computer.',
-    class: 'shows a QR code. Each phone that scans it becomes a node.',
-    install: 'To install it, see docs/real-nodes.md in the source code.',
+    about:
+      'A separate program runs these protocols on a real network. To install it, see docs/real-nodes.md in the source code.',
+    up: 'starts four nodes on your computer.',
+    class: 'makes each student’s phone a node.',
   },
   keyGroups: { time: 'Play and step', act: 'Act on the cluster', nodes: 'Nodes', view: 'View', tools: 'Open a tool' },
   nodeKeys: {
