@@ -94,7 +94,7 @@ export default {
     'gossip 6; protocol redis; nodes 10; seed 509; set masters 5; set node-timeout 2s; set latency 5ms..15ms; ' +
     'at 2s kill 1,2',
   view: {
-    places: { 1: [15, 12], 2: [85, 12], 3: [50, 10], 4: [50, 45], 5: [50, 80], 6: [15, 52], 7: [85, 52] },
+    places: { 1: [15, 12], 2: [85, 12], 3: [50, 8], 4: [52, 52], 5: [50, 86], 6: [15, 52], 7: [85, 52] },
     upright: { 1: [13, 6], 2: [87, 6], 3: [50, 8], 4: [50, 35], 5: [50, 78], 6: [13, 56], 7: [87, 56] },
     timers: timersOf('election-delay'),
     messages: { 'ask-vote': { row: 'epoch', label: 'request', to: VOTERS } },
