@@ -119,6 +119,7 @@ test('a plan with an own lesson prints, travels as a link and leads the remote',
   const answer = `☒ ${'ABCDE'[asks.indexOf('all')]}. ${tombstones.words.options.all}`;
   await expect(key.locator('.correct')).toHaveText(['☒ B. Five', patternOf(answer)]);
   await expect(key.locator('body')).toContainText(patternOf(tombstones.words.why));
+  await expect(key.locator('body')).toContainText(tombstones.words.nextAnswer);
   const [sheet] = await Promise.all([page.waitForEvent('popup'), press(page, 'Worksheet')]);
   await expect(sheet.getByRole('img')).toHaveCount(2);
   await expect(sheet.locator('body')).not.toContainText(/☒|speaker's note/);
