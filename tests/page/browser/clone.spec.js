@@ -64,3 +64,10 @@ for (const [when, prepare, hasLocalBuild] of [
     expect(errors).toEqual([]);
   });
 }
+
+test('index.html without its neighbors, as inside a ZIP file, says to extract the folder', async ({ page }) => {
+  const alone = join(clone, 'zip/index.html');
+  await cp(join(root, 'index.html'), alone);
+  await page.goto(pathToFileURL(alone).href);
+  await expect(page.getByText('extract the whole folder')).toBeVisible();
+});

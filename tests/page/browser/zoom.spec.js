@@ -2,6 +2,7 @@
 import { speedUpClock } from './clock.js';
 import { expect, newProfile, openRun, test } from './fixtures.js';
 import { finishStep, settled, stepOf } from './lesson.js';
+import { recordCanvasText } from './text-boxes.js';
 
 const SWIM = 'protocol swim\nnodes 6';
 /** The windows in which nothing may need scrolling. */
@@ -74,13 +75,13 @@ test('a small embed and a phone on its side still fit their windows', async ({ b
   }
 });
 
-/** Lists what is cut off, covered or too small in a run of four nodes. Runs in the page. */
-function fitFaults() {
+/** Lists what is cut off, covered or too small in a run of `count` nodes. Runs in the page. */
+function fitFaults(count) {
   const faults = [];
   const { scrollWidth, scrollHeight } = document.documentElement;
   if (scrollWidth > innerWidth || scrollHeight > innerHeight) faults.push('the page scrolls');
   const nodes = [...document.querySelectorAll('.handles .handle')];
-  if (nodes.filter((node) => node.offsetWidth >= 24).length !== 4) faults.push('a node is missing or too small');
+  if (nodes.filter((node) => node.offsetWidth >= 24).length !== count) faults.push('a node is missing or too small');
   for (const one of [...nodes, ...document.querySelectorAll('#sentence, :is(#deck, #foot) :is(.button, .option)')]) {
     if (!one.checkVisibility({ visibilityProperty: true })) continue;
     const { left, top, right, bottom } = one.getBoundingClientRect();
@@ -109,7 +110,7 @@ async function expectFit(page, scene) {
     for (const size of FITTING_WINDOWS) {
       await resize(page, size);
       const where = `${scene} at ${size.width}×${size.height}${isPresenting ? ' in Present' : ''}`;
-      await expect.poll(() => page.evaluate(fitFaults), where).toEqual([]);
+      await expect.poll(() => page.evaluate(fitFaults, 4), where).toEqual([]);
     }
   }
 }
@@ -136,6 +137,52 @@ for (const language of ['en', 'de']) {
     await expectFit(page, 'the task');
   });
 }
+
+/** Returns the nodes that have `word` on their face or in the tag below it. Runs in the page. */
+function nodesSaying(word) {
+  const canvas = document.querySelector('#stage .ground');
+  const stage = canvas.getBoundingClientRect();
+  const scale = stage.width / canvas.width;
+  const texts = (canvas.texts ?? []).filter(({ text }) => text.includes(word));
+  const says = (handle) => {
+    const { x, y, width, height } = handle.getBoundingClientRect();
+    return texts.some(({ left, right, top }) => {
+      const isCentered = Math.abs(stage.x + (scale * (left + right)) / 2 - x - width / 2) < 4;
+      const depth = stage.y + scale * top - y;
+      return isCentered && depth > 0 && depth < height + 16;
+    });
+  };
+  return [...document.querySelectorAll('.handles .handle')].filter(says).map(({ dataset }) => Number(dataset.node));
+}
+
+test('in a low window, SWIM’s 12 nodes say what they believe', async ({ page }) => {
+  await page.addInitScript(recordCanvasText);
+  await speedUpClock(page);
+  // A common laptop at 125%.
+  await page.setViewportSize({ width: 1093, height: 500 });
+  await openRun(page, 'protocol swim\nnodes 12\nat 0s kill 3');
+  await expect.poll(() => page.evaluate(nodesSaying, 'dead')).toEqual([1, 2, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+  await expect.poll(() => page.evaluate(fitFaults, 12)).toEqual([]);
+});
+
+test('in a low window, Consul’s servers can be told from its clients', async ({ page }) => {
+  await page.addInitScript(recordCanvasText);
+  await openRun(page, 'protocol consul\nnodes 8');
+  const servers = async () => {
+    const named = await Promise.all(['server', 'leader'].map((role) => page.evaluate(nodesSaying, role)));
+    return named.flat().sort();
+  };
+  for (const [width, height] of [
+    [960, 470],
+    [1093, 500],
+    [638, 551],
+    [800, 470],
+  ]) {
+    await resize(page, { width, height });
+    await expect.poll(servers, `${width}×${height}`).toEqual([1, 2, 3]);
+    await expect.poll(() => page.evaluate(fitFaults, 8)).toEqual([]);
+  }
+});
 
 test('in a small window, captions stay large, and larger text never shrinks one', async ({ page }) => {
   const step = stepOf('kill-node-3', 'question');

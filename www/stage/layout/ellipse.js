@@ -12,6 +12,8 @@ const TAGGED_STRETCH = 0.75;
 /** The longer axis over the shorter. On a flatter ellipse, arrows would graze the nodes between their ends. */
 const MAX_ASPECT = { few: 2.2, many: 1.75 };
 const MAX_FEW = 8;
+/** On a lower stage, only the flatter ellipse is long enough for nodes with words. */
+const LOW_HEIGHT_PX = 320;
 /** As a share of the stage's shorter side. */
 const MAX_RADIUS = { roomy: 0.113, tight: 0.15 };
 
@@ -37,7 +39,8 @@ export function outline({ rx, ry }, stretch) {
 export function placeOnEllipse(layout, { width, height, tagWidth = 0 }) {
   const { count, middle, letters } = layout;
   const pitch = count <= MAX_LARGE ? PITCH.large : PITCH.small;
-  const aspect = count <= MAX_FEW ? MAX_ASPECT.few : MAX_ASPECT.many;
+  const isFlat = count <= MAX_FEW || (count <= MAX_LARGE && height < LOW_HEIGHT_PX);
+  const aspect = isFlat ? MAX_ASPECT.few : MAX_ASPECT.many;
   const axesFor = (/** @type {number} */ radius) => {
     const rx = Math.max(1, 0.48 * width - Math.max(1.15 * radius, count <= MAX_LARGE ? tagWidth / 2 : 0));
     const ry = Math.max(1, height / 2 - 0.4 * letters - 1.15 * radius);

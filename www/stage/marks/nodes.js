@@ -3,7 +3,8 @@ import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
 import { fullRadius, LINE_HEIGHT } from '../layout/boxes.js';
 import { showsOperation } from '../operations.js';
-import { groupTag } from '../roles.js';
+import { showsQuestions } from '../question.js';
+import { groupTag, MAX_TAGGED_NODES } from '../roles.js';
 import { dotsIn, sendsLeft } from '../stop-rule.js';
 import { DIMMED, GLOW, MIN_TEXT_PX } from '../visual-language.js';
 import { drawSends } from './stop-rule.js';
@@ -85,7 +86,7 @@ export function faceOf(scene, index) {
     look,
     radius,
     isPale: view.dim.includes(index + 1) || (kin !== null && !kin.of[index] && !look.cross),
-    lines: radius < MIN_RADIUS_FOR_VALUE * scene.letters ? [] : [...roleOf(scene, index), ...linesOf(scene, index)],
+    lines: radius < MIN_RADIUS_FOR_VALUE * scene.letters ? [] : contentsOf(scene, index),
     sends: sendsLeft(scene, index),
     glow: look.cross || view.dim.includes(index + 1) ? 0 : glowOf(scene, index),
     shift: motion !== 'none' && look.cross && died < SHAKE_MS ? radius * shakeAt(died / SHAKE_MS) : 0,
@@ -107,12 +108,27 @@ export const isSameFace = (a, b) =>
   a.lines.every((line, i) => line === b.lines[i]);
 
 /**
- * Returns the line that names a hub's role. Other nodes have a tag for that.
+ * Returns whether nodes name their roles on their faces: a low stage has no room for tags, but until a question is
+ * asked, the faces are free.
+ * @param {Scene} scene
+ */
+export function hasRolesOnFaces({ layout, groups, frame, view, question, letters }) {
+  const isUntagged = groups.length > 1 && frame.nodes <= MAX_TAGGED_NODES && !layout.tagWidth && !layout.isPlaced;
+  return isUntagged && showsQuestions(view) && !question && layout.radius >= MIN_RADIUS_FOR_VALUE * letters;
+}
+
+/**
+ * Returns the lines on a node's face. A hub always names its role there; other nodes usually have a tag for that.
  * @param {Scene} scene
  * @param {number} index
  */
-const roleOf = ({ layout, groups, frame }, index) =>
-  index === layout.hub?.index ? [groupTag(groups[frame.group[index]])] : [];
+function contentsOf(scene, index) {
+  const { layout, groups, frame } = scene;
+  const lines = linesOf(scene, index);
+  const hasRole = layout.hub ? index === layout.hub.index : lines.length === 0 && hasRolesOnFaces(scene);
+  const role = hasRole && groupTag(groups[frame.group[index]]);
+  return role ? [role, ...lines] : lines;
+}
 
 /** @param {number} share */
 function shakeAt(share) {

@@ -8,6 +8,7 @@ import { groupTag } from '../roles.js';
 import { ruleIn } from '../rule.js';
 import { DIMMED, TAG } from '../visual-language.js';
 import { drawNote } from './badges.js';
+import { hasRolesOnFaces } from './nodes.js';
 import { drawBackdrop, measure, write } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
@@ -64,7 +65,7 @@ export function drawSampleTags(context, scene) {
     drawNote(context, scene, { key: `tag ${node - 1}`, index: node - 1, forms, isBubble: true, isRequired: true });
   }
   // A question decides the sizes instead, but roles explain whom a new node contacts.
-  if (question && !question.newcomer) return;
+  if ((question && !question.newcomer) || hasRolesOnFaces(scene)) return;
   for (const [group, text] of groups.map(groupTag).entries()) {
     const forms = [[{ text, weight: TAG.weight, color: TAG.color }]];
     let index = frame.group.indexOf(group);
