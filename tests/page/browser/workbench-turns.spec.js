@@ -52,11 +52,12 @@ test('a found failure brings the workbench back, and stands in its Events tab', 
 });
 
 test('the right column’s tabs share one line, and Why? shows its whole story', async ({ page }) => {
-  await openRun(page, SWIM);
-  await page.keyboard.press('s');
-  await page.getByLabel(words.workbench.speed, { exact: true }).selectOption('10');
+  await openRun(page, `${SWIM}\n# stands at 10000000 us, digest 0000000000000000`);
+  await press(page, words.notice.close);
   await expect(status(page)).toContainText(words.status.found(1, 1));
+  await page.keyboard.press('s');
   const tabs = page.locator('#details').getByRole('tab');
+  await expect(tabs).toHaveCount(6);
   expect(await tabs.evaluateAll((all) => new Set(all.map(({ offsetTop }) => offsetTop)).size)).toBe(1);
   await tabs.first().focus();
   for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight');
