@@ -3,6 +3,7 @@
 use crate::engine::{Description, Engine};
 use crate::kit::shop::ITEMS;
 use crate::knob::{Kind, Knob};
+use crate::lab::classroom::PresetRule;
 use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
 use crate::protocol::{Info, TopologyUse};
 use crate::registry::{Entry, Registry};
@@ -110,6 +111,8 @@ pub struct ProtocolDetails {
     pub items: &'static [&'static str],
     /// The rolling restart that the page offers, if any.
     pub rolling_restart: Option<RollingRestart>,
+    /// The settings of the classroom preset that depend on the cluster's size or shape.
+    pub classroom: &'static [PresetRule],
 }
 
 impl From<&Entry> for ProtocolDetails {
@@ -118,7 +121,17 @@ impl From<&Entry> for ProtocolDetails {
         let Entry { default_nodes, main_settings, category, topology, can_add_nodes, rolling_restart, .. } = *entry;
         let has_items = entry.info.deeds.iter().any(|deed| deed.usage.contains("ITEM"));
         let items: &[&str] = if has_items { &ITEMS } else { &[] };
-        Self { default_nodes, commands, main_settings, category, topology, can_add_nodes, items, rolling_restart }
+        Self {
+            default_nodes,
+            commands,
+            main_settings,
+            category,
+            topology,
+            can_add_nodes,
+            items,
+            rolling_restart,
+            classroom: entry.classroom,
+        }
     }
 }
 

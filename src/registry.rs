@@ -2,6 +2,7 @@
 
 pub mod corrections;
 mod error;
+mod experiment;
 mod failure;
 pub mod family;
 mod lines;
@@ -17,6 +18,7 @@ use crate::engine::reports::questions::Conclusion;
 use crate::engine::{Engine, Run, branches};
 use crate::kit::content::Content;
 use crate::knob::{Knob, Problem};
+use crate::lab::classroom::{self, PresetRule};
 use crate::lab::what_if::Model;
 use crate::lab::{self, Outcome, Plan, TrialReport};
 use crate::protocol::{Info, Protocol, TopologyUse};
@@ -71,6 +73,7 @@ fn needs_own_seed() -> Problems {
 /// Rumor mongering, which is compiled twice: with updates that are bare versions, so that a million nodes fit in
 /// memory, and with updates that carry values. The settings select one.
 const RUMOR: Entry = Entry {
+    classroom: classroom::RUMOR,
     begin: |setup| match needs_contents(setup) {
         true => begin_recorded::<RumorOf<Content>>(setup),
         false => begin_recorded::<Rumor>(setup),
@@ -106,6 +109,8 @@ pub struct Entry {
     pub main_settings: &'static [&'static str],
     /// See [`Protocol::PRESET`].
     pub preset: &'static [(&'static str, &'static str)],
+    /// The settings of the [classroom preset](classroom) that depend on the cluster's size or shape.
+    pub classroom: &'static [PresetRule],
     /// The protocol's group in the page's menu.
     pub category: Category,
     /// See [`Protocol::TOPOLOGY`].
@@ -137,6 +142,7 @@ impl Entry {
             default_nodes: 4,
             main_settings: P::MAIN_SETTINGS,
             preset: P::PRESET,
+            classroom: &[],
             category: Category::Other,
             topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,

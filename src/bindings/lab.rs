@@ -28,13 +28,25 @@ struct Varied {
 #[wasm_bindgen]
 pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
     let setup = from_js(setup)?;
-    let axes: Vec<Varied> = serde_wasm_bindgen::from_value(axes)?;
-    let axes: Vec<_> = axes.iter().map(|axis| Axis::new(&axis.name, &axis.values)).collect();
-    let cells = grid::cells(&setup, &axes).into_iter().map(|grid::Cell { mut setup, chosen }| {
+    let cells = grid::cells(&setup, &read_axes(axes)?).into_iter().map(|grid::Cell { mut setup, chosen }| {
         setup.topology = setup.knobs.remove("topology").unwrap_or(setup.topology);
         Cell { setup, chosen }
     });
     Ok(to_js(&cells.collect::<Vec<_>>()))
+}
+
+/// Like `cells`, under the classroom preset, which fills the settings that `setup` and `axes` leave unset. Commands are
+/// written for `setup.nodes`, and are adapted to each size. Throws a list of problems if the protocol is unknown.
+#[wasm_bindgen]
+pub fn experiment(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
+    let cells = registry().experiment(&from_js(setup)?, &read_axes(axes)?).map_err(|error| to_js(&error.problems))?;
+    let cells = cells.into_iter().map(|grid::Cell { setup, chosen }| Cell { setup, chosen });
+    Ok(to_js(&cells.collect::<Vec<_>>()))
+}
+
+fn read_axes(axes: JsValue) -> Result<Vec<Axis>, JsValue> {
+    let axes: Vec<Varied> = serde_wasm_bindgen::from_value(axes)?;
+    Ok(axes.iter().map(|axis| Axis::new(&axis.name, &axis.values)).collect())
 }
 
 /// Reads an edge list. Returns `nodes`, `topology`, `named_topology` and a `summary` for the user. Throws a problem.

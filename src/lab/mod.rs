@@ -3,6 +3,7 @@
 //! A [`Plan`] says when a run ends. [`trials()`] runs each seed to that end, and an [`Outcome`] holds the resulting
 //! [`metrics`]. A sweep also varies the settings over a [`grid`], and a [`summary`] gives each metric's distribution.
 
+pub mod classroom;
 pub(crate) mod cluster;
 mod detection_time;
 mod ending;
