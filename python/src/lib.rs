@@ -27,8 +27,8 @@
 //! # Ok::<(), Box<small_python::Fault>>(())
 //! ```
 //!
-//! Besides Python's builtins, a program can use `send(peer, message)`, `random_peers(count)`, `me`, and
-//! `checksum(data)`, a short hash with which two nodes can compare their data.
+//! Besides Python's builtins, a program can use `send(peer, message)`, `random_peer()`, `random_peers(count)`,
+//! `me`, and `checksum(data)`, a short hash with which two nodes can compare their data.
 //!
 //! # Supported subset
 //!

@@ -110,6 +110,19 @@ def on_tick():
 }
 
 #[test]
+fn random_peer_picks_one_neighbor_unless_the_program_defines_it() {
+    let run = |rest: &str, nodes| after(30, &format!("known = {{}}\n{REST}{rest}"), nodes, &["1s inject 1"]);
+    let tick = "def on_tick():\n    send(random_peer(), known)\n";
+    let (builtin, listed) = (run(tick, 8), run(&tick.replace("random_peer()", "random_peers(1)[0]"), 8));
+    assert_eq!(builtin.status().knows, 8);
+    assert_eq!(format!("{:?}", builtin.status()), format!("{:?}", listed.status()));
+    let own = run(&format!("{tick}def random_peer():\n    return 2 if me == 1 else 1\n"), 8);
+    assert_eq!(own.status().knows, 2);
+    let fault = run(tick, 1).inspect(NodeId::new(1)).unwrap().fault.unwrap();
+    assert!(fault.to_string().contains("line 7: IndexError: random_peer() has no neighbor"), "{fault}");
+}
+
+#[test]
 fn a_version_that_a_program_makes_up_is_named_by_its_key() {
     let program = "known = {}\ndef on_write(key, value):\n    known[key] = value + 6\n    send(2, known)\n\
                    def on_message(sender, message):\n    known.update(message)\n";

@@ -45,6 +45,12 @@ def choices(population, weights=None, *, cum_weights=None, k=1):
         raise ValueError("Total of weights must be greater than zero")
     return [population[bisect.bisect(totals, random() * totals[-1], 0, len(totals) - 1)] for _ in range(k)]
 
+def random_peer():
+    peers = random_peers(1)
+    if not peers:
+        raise IndexError("random_peer() has no neighbor to choose")
+    return peers[0]
+
 def _round_integer(number, places):
     unit = 10 ** -places
     units, rest = divmod(number, unit)
