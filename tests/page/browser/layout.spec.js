@@ -96,7 +96,7 @@ for (const [lang, lessons] of [['en', 'Lessons'], ['de', 'Lektionen'], ['es', 'L
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.goto(`index.html?lang=${lang}`);
     await press(page, lessons);
-    await expect.poll(() => page.getByRole('dialog', { name: lessons }).evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+    await expect.poll(() => page.getByRole('dialog', { name: lessons }).locator('.dialog-body').evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
   });
 }
 
