@@ -6,12 +6,13 @@ use super::released::{fixture, missing_fields};
 struct Release {
     commit: &'static str,
     runs: &'static [&'static str],
-    edge_list: Option<&'static str>,
+    /// The other files that its commands read.
+    inputs: &'static [&'static str],
     /// How many lines of `commands.txt` write JSON.
     json_commands: usize,
 }
 
-const RELEASES: [Release; 4] = [
+const RELEASES: [Release; 5] = [
     Release {
         commit: "c9f01bf",
         runs: &[
@@ -20,13 +21,13 @@ const RELEASES: [Release; 4] = [
             "cassandra-failed-join.gossip",
             "redis-failed-join.gossip",
         ],
-        edge_list: Some("friends.csv"),
+        inputs: &["friends.csv"],
         json_commands: 5,
     },
     Release {
         commit: "60e7824",
         runs: &["cassandra-decommissioned.gossip", "redis-moved.gossip", "value-returned.gossip"],
-        edge_list: Some("names.csv"),
+        inputs: &["names.csv"],
         json_commands: 4,
     },
     Release {
@@ -39,7 +40,7 @@ const RELEASES: [Release; 4] = [
             "redis-replaced.gossip",
             "serf-storm.gossip",
         ],
-        edge_list: Some("ring-under-count.txt"),
+        inputs: &["ring-under-count.txt"],
         json_commands: 5,
     },
     Release {
@@ -52,14 +53,20 @@ const RELEASES: [Release; 4] = [
             "early-restart.gossip",
             "merkle-depth-10.gossip",
         ],
-        edge_list: None,
+        inputs: &[],
         json_commands: 3,
+    },
+    Release {
+        commit: "da06adb",
+        runs: &["consul-downtime.gossip", "redis-refused-failover.gossip", "riak-join.gossip"],
+        inputs: &["one-test.yaml", "starter.py"],
+        json_commands: 5,
     },
 ];
 
 fn lab(release: &Release, name: &str) -> Lab {
     let lab = Lab::new(&format!("{}-{name}", release.commit));
-    for file in release.runs.iter().chain(&release.edge_list) {
+    for file in release.runs.iter().chain(release.inputs) {
         lab.write(file, fixture(release.commit, file));
     }
     lab
@@ -90,8 +97,10 @@ fn json_output_keeps_its_fields() {
         let json_commands: Vec<_> = commands.lines().filter_map(|line| line.split_once(" --json > ")).collect();
         assert_eq!(json_commands.len(), release.json_commands);
         for (command, file) in json_commands {
-            let current = lab.json(command.trim_start_matches("gossip-lab "));
-            let missing = missing_fields(&fixture(release.commit, file), &current.to_string());
+            let command = command.trim_start_matches("gossip-lab ");
+            // The graded program fails its test, so that the report says what is missing.
+            let (current, _) = lab.exits(i32::from(command.starts_with("grade")), &format!("{command} --json"));
+            let missing = missing_fields(&fixture(release.commit, file), &current);
             assert!(missing.is_empty(), "{file}: {missing:?}");
         }
     }

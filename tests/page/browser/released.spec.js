@@ -20,6 +20,7 @@ const RELEASES = [
   { commit: '60e7824', corrections: {} },
   { commit: '00979b8', corrections: {} },
   { commit: '08d9a35', corrections: {} },
+  { commit: 'da06adb', corrections: {} },
 ];
 
 async function openOtherRun(page) {
@@ -101,6 +102,23 @@ async function reloadWith(page, file, nodes) {
   await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
   await page.reload();
 }
+
+test('the run that release da06adb kept for a reload comes back', async ({ page }) => {
+  await reloadWith(page, 'da06adb/sessionStorage-turn.json', 4);
+  await expect(page.locator('#title')).toContainText('Central server');
+  await expect(page.getByRole('button', { name: /^Node \d+,/ })).toHaveCount(11);
+  await expect(page.locator('#top > [data-action=undo]')).toHaveText('Undo: restart node 1');
+});
+
+test('the draft that release da06adb stored is graded with the seeds that it kept', async ({ page }) => {
+  const stored = JSON.parse(read('da06adb/localStorage.json'));
+  await page.addInitScript((items) => Object.assign(localStorage, items), stored);
+  await page.goto('index.html#write');
+  await expect(page.getByRole('textbox', { name: words.program.editor })).toHaveValue(stored['program:anti-entropy']);
+  await press(page, 'Run the tests');
+  // With the draft's own seeds, node 1 is missing x2 instead.
+  await expect(page.locator('body')).toContainText('node 2 is missing x1 = 4');
+});
 
 test('the run and the shortcut preference that release 08d9a35 stored come back', async ({ page }) => {
   const stored = JSON.parse(read('08d9a35/localStorage.json'));

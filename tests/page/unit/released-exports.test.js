@@ -57,6 +57,15 @@ test('exchanges keep the fields of release 60e7824', async () => {
   assert.deepEqual(missing, []);
 });
 
+test('the grader keeps the seeds of an earlier program, as in release da06adb', async () => {
+  const { grade, parseChallenge } = await loadEngine();
+  const [starter, file] = [read('da06adb/starter.py'), read('da06adb/one-test.yaml')];
+  const passed = (...seedsOf) => grade(`# edited\n${starter}`, 'lossy', 'loss', 20, null, file, ...seedsOf).passed;
+  assert.deepEqual([passed(starter), passed()], [13, 16]);
+  const hasFixedSeed = (text) => parseChallenge(text).has_fixed_seed;
+  assert.deepEqual([file, `${file}seed: 7\n`].map(hasFixedSeed), [false, true]);
+});
+
 test('readEdgeList ignores a name that is not a string, such as the index from map', async () => {
   const { readEdgeList } = await loadEngine();
   const sizes = ['1 2', '1 2\n2 3'].map(readEdgeList).map(({ nodes }) => nodes);
