@@ -30,6 +30,12 @@ const DIALOGS = {
   share: (page) => page.keyboard.press('l'),
   glossary: (page) => fromMore(page, 'glossary'),
   course: (page) => page.keyboard.press('m'),
+  async review(page, text) {
+    await page.evaluate(() => localStorage.setItem('gossip-workshop.lessons', 'four-nodes swim'));
+    await fromLessons(page, text.review?.title ?? words.review.title);
+    await page.locator('#review summary').first().click();
+    await page.locator('#review dl').waitFor();
+  },
   planner: (page, text) => fromLessons(page, text.plans.title),
   'lesson-editor': (page, text) => fromLessons(page, text.myLessons.fromRun),
   versus: (page) => page.keyboard.press('v'),

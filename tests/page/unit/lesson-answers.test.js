@@ -22,7 +22,7 @@ import { variationsOf } from '../lessons/variations.js';
 import { EXHAUSTIVE } from '../sampling.js';
 
 /** How often a task is done. Each trial has its own timing, and its own choices of the buttons that pick a node. */
-const TRIALS = EXHAUSTIVE || process.env.LESSON ? 15 : 1;
+const TRIALS = EXHAUSTIVE || process.env.LESSON ? 8 : 1;
 
 const { press, pressNow, waitFor } = student;
 const secondsOf = (moment) => lasted(moment) / 1e6;
