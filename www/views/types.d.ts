@@ -152,6 +152,8 @@ export interface PlotLine {
   onTop?: boolean;
   /** Marks each sample. */
   dots?: boolean;
+  /** The index of the dots' shape, so that lines differ by more than color. Default: a circle. */
+  symbol?: number;
   /** Moves the label from the legend into a wide plot, with its top left corner at these values. */
   labelAt?: { x: number; y: number };
 }
@@ -163,7 +165,8 @@ export interface Plot {
   lines: PlotLine[];
   /** `values` follows the first line's `x` if the threshold moves. `excess` names and fills the area above it. */
   threshold?: { label: string; value: number; values?: (number | null)[]; excess?: string } | null;
-  marks?: { x: number; y: number; label: string; shape: 'dot' | 'ring' | 'suspect' | 'dead' }[];
+  /** A `note` circles a sample, and `beyond` points past the top of the plot. Both repeat their labels. */
+  marks?: { x: number; y: number; label: string; shape: 'dot' | 'ring' | 'suspect' | 'dead' | 'note' | 'beyond' }[];
   /** Shaded ranges, such as a prediction interval. */
   bands?: { x: number[]; low: number[]; high: number[]; color?: string }[];
 }

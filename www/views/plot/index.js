@@ -2,9 +2,10 @@
 import { scaleLinear, scaleLog } from '../../vendor/d3-scale-4.0.3.js';
 import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../../words/words.js';
-import { COLOR, circle, heading, label, legend, NARROW, paragraph, path, translate } from '../shapes.js';
+import { COLOR, heading, label, legend, NARROW, paragraph, path, translate } from '../shapes.js';
 import { FONT, textWidth, truncate } from '../text.js';
 import { PlotLabels } from './labels.js';
+import { symbolAt } from './symbols.js';
 
 /** @import { Box, Point } from '../shapes.js' */
 /** @import { Axis, Plot, PlotLine, PlotSpec, ViewKind } from '../types.js' */
@@ -111,7 +112,7 @@ function drawLines({ lines, bands = [], threshold }, scales) {
     const style = lineStyle(line, lines);
     const dots = line.dots ? stretches[i].flat() : [];
     return svg`<g data-line=${line.label}>${path(stretches[i].map(polyline).join(''), style)}
-      ${dots.map((point) => circle(point, 7, { fill: style.color, stroke: COLOR.paper, width: 2 }))}</g>`;
+      ${dots.map((point) => symbolAt(point, line.symbol ?? 0, style.color))}</g>`;
   });
   return [
     filled.map((points) => fillDownTo(points, area.y + area.height, COLOR.area)),
@@ -215,6 +216,15 @@ function drawLineLabels({ lines }, { x, y, area }) {
 }
 
 /**
+ * @param {PlotLine} line
+ * @param {ReturnType<typeof lineStyle>} style
+ */
+function legendEntry({ label: text, symbol }, style) {
+  if (symbol === undefined) return { text, line: style };
+  return { text, sample: [path('M4 0h34', style), symbolAt({ x: 21, y: 0 }, symbol, style.color)] };
+}
+
+/**
  * Draws everything but the title into a box.
  * @param {Plot} plot
  * @param {Box} box
@@ -224,7 +234,7 @@ export function drawPlot(plot, box) {
   const isWide = box.width >= MIN_WIDTH_FOR_LINE_LABELS;
   const named = lines
     .filter((line) => line.label && !(isWide && line.labelAt))
-    .map((line) => ({ text: line.label, line: lineStyle(line, lines) }));
+    .map((line) => legendEntry(line, lineStyle(line, lines)));
   const key = legend(named, box.width);
   const limits = threshold ? [threshold.value * 1.2, ...(threshold.values ?? [])] : [];
   const x = scaleOf(

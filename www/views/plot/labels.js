@@ -99,6 +99,11 @@ export class PlotLabels {
       this.#taken.push(boxAround(mark, 20));
       return circle(mark, 9, { fill: shape === 'dot' ? COLOR.ink : COLOR.paper });
     }
+    if (shape === 'note' || shape === 'beyond') {
+      this.#taken.push(boxAround(mark, 26));
+      if (shape === 'note') return circle(mark, 13, { fill: 'none', width: 2 });
+      return path(`M${x} ${y + 16}v-22m-8 8l8-8l8 8`, { color: COLOR.ink, width: 3 });
+    }
     const level = Math.min(y, this.#area.y + this.#area.height - STEP / 2);
     const points = [0, 1, -1, -2].map((steps) => ({ x, y: level + steps * STEP }));
     const center = this.#take(points, (point) => boxAround(point, BADGE.size));
@@ -172,7 +177,8 @@ export class PlotLabels {
    */
   names(marks) {
     const { width } = this.#area;
-    const firsts = marks.filter((mark) => marks.findLast((one) => one.label === mark.label) === mark);
+    const repeats = (/** @type {Mark} */ { shape }) => shape === 'note' || shape === 'beyond';
+    const firsts = marks.filter((mark) => repeats(mark) || marks.findLast((one) => one.label === mark.label) === mark);
     const fitting = firsts.filter((mark) => width >= MIN_WIDTH_FOR_MARK_LABELS || textWidth(mark.label) < width / 4);
     return fitting.map(({ x, y, shape, label: name }) => {
       const lift = shape === 'dead' ? 5 : 0;
