@@ -146,10 +146,10 @@ const SCREENS = {
     await page.locator('.debugger [aria-current]').waitFor();
   },
   async 'images/lab'(page) {
-    await page.goto(`${PAGE}?nodes=50&clock=rounds`);
-    await awaitStatus(page, 'of 50');
+    await page.goto(PAGE);
+    await awaitStatus(page, '4');
     await page.keyboard.press('q');
-    await page.locator('.lab:has(progress[hidden]) .plot svg').waitFor();
+    await page.locator('.lab .plot').getByText(words.lab.theoryKey.neverStop).waitFor();
   },
   async 'images/real-nodes'(page) {
     const { address, kill } = await startNodes(page);

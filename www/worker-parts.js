@@ -1,5 +1,6 @@
 /** What parts have the worker compute beside the run on screen. */
 import { coverage } from './tools/lab/coverage.js';
+import { labRequests } from './tools/lab/requests.js';
 import { rehearse } from './lessons/rehearse.js';
 import { phone } from './tools/real/node.js';
 import { whatIfRequests } from './tools/workbench/what-if/requests.js';
@@ -8,13 +9,11 @@ import { whatIfRequests } from './tools/workbench/what-if/requests.js';
 
 /**
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'forecast' | 'readEdgeList' | 'cells' | 'experiment' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'isConfiguration' | 'advisable' | 'advise' | 'bear' | 'hear'>}
+ * @returns {Pick<WorkerApi, 'forecast' | 'readEdgeList' | keyof ReturnType<typeof labRequests> | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'isConfiguration' | 'advisable' | 'advise' | 'bear' | 'hear'>}
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
   readEdgeList: (text, name) => glue().readEdgeList(text, name),
-  cells: (setup, axes) => glue().cells(setup, axes),
-  experiment: (setup, axes) => glue().experiment(setup, axes),
   trials: (setup, until, first, count) => glue().trials(setup, until, first, count),
   summaries: (columns) => columns.map((values) => glue().summary(values)),
   expected: (setup, until, metric) => glue().expected(setup, until, metric),
@@ -29,6 +28,7 @@ export const answersOf = (glue) => ({
   isConfiguration: (text, name) => glue().isConfiguration?.(text, name) ?? false,
   advisable: () => glue().advisable(),
   advise: (asked, found) => glue().advise(asked, found),
+  ...labRequests(glue),
   ...phone(glue),
   ...whatIfRequests(glue),
 });

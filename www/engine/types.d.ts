@@ -352,9 +352,6 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   check(setup: Setup): Problem[];
   forecast(setup: Setup): Forecast;
   /** See `Glue`: the lab's part. */
-  cells(setup: Setup, axes: { name: string; values: string }[]): Cell[];
-  /** Like `cells`, but adapts the commands to each size, and fills unset settings from the classroom preset. */
-  experiment(setup: Setup, axes: { name: string; values: string }[]): Cell[];
   trials(setup: Setup, until: string, first: number, count: number): Float64Array<ArrayBuffer>;
   /** One for each list of values. */
   summaries(columns: Float64Array[]): (Summary | null)[];

@@ -178,11 +178,15 @@ test('a file that is dropped while the engine starts opens afterward @disk', asy
   await expect(status(page)).toContainText('of 9 ');
 });
 
-test('the Lab opens push-sum on time against size, with one curve per shape', async ({ page }) => {
+test('the Lab plots push-sum’s time against size, with one curve per shape', async ({ page }) => {
   await openRun(page, 'protocol push-sum\nnodes 27\nset digits 10');
   await page.keyboard.press('q');
   const lab = page.locator('#lab');
-  await expect(lab.getByRole('status')).toContainText('runs done');
+  await lab.getByRole('button', { name: words.lab.ready.shape }).click();
+  await expect(lab.getByRole('status')).toContainText(/1% of the average .* with a line/);
+  await lab.getByLabel(words.lab.measure).selectOption('Convergence time');
+  await expect(lab.getByRole('status')).toContainText('Convergence time');
+  await lab.getByText(words.lab.details).click();
   const description = await lab.getByRole('img').getAttribute('aria-label');
   expect(description).toMatch(/^Convergence time.* versus nodes/);
   const curves = [...description.replaceAll(',', '').matchAll(/[.;] ([a-z ]+): median from ([\d.]+) to (\d+)/g)];

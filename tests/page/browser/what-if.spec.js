@@ -218,9 +218,11 @@ test('by keyboard: the offered fault, a prediction, the results, Side by side an
 
   await pressByKeyboard(actions.allValues[0]);
   const lab = page.getByRole('dialog', { name: words.lab.title });
-  await expect(lab.getByRole('status')).toContainText(patternOf(words.lab.finished(ANY, ANY, 0)));
+  await expect(lab.getByRole('status')).toContainText(/\d.* with timeout \d/);
+  await lab.getByLabel(words.lab.measure).selectOption('detection-time');
+  await lab.getByText(words.lab.details).click();
   await expect(lab.getByRole('table', { name: say.measures['detection-time'].label })).toContainText('60s');
-  await expect(lab.getByLabel(words.lab.commands[0])).toHaveValue(/thaw \d.*kill \d$/s);
+  await expect(lab.getByLabel(words.lab.actionsField[0])).toHaveValue(/thaw \d.*kill \d$/s);
   await page.keyboard.press('Escape');
 
   await pressByKeyboard(actions.sideBySide[0]);

@@ -4,53 +4,43 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { Queue } from '../../../www/tools/lab/sweep.js';
 import { excesses } from '../../../www/tools/lab/bounds.js';
-import { axesOf, commandLine, placeOf, usualValues, valuesIn } from '../../../www/tools/lab/question.js';
-import { column, pictureOf, sweepCsv, unitOf } from '../../../www/tools/lab/results.js';
+import { commandLine } from '../../../www/tools/lab/command.js';
+import { placeOf, usualValues } from '../../../www/tools/lab/question.js';
+import { pictureOf, unitOf } from '../../../www/tools/lab/results.js';
+import { valuesIn } from '../../../www/tools/lab/values.js';
 import { sentenceOf, theoryOf } from '../../../www/tools/lab/wording.js';
-import { loadEngine } from '../lessons/engine.js';
+import { answer, glue, worker } from '../what-if/lab.js';
 
-const glue = await loadEngine();
 const { metrics, protocols } = glue.catalog();
-const width = metrics.length + 1;
 const knobs = protocols.find(({ name }) => name === 'rumor').knobs;
 const knobNamed = (wanted) => knobs.find(({ name }) => name === wanted);
 const golden = await readFile(new URL('../../snapshots/golden-sweep.csv', import.meta.url), 'utf8');
 
 /** What the golden table was made from. */
 const QUESTION = {
-  setup: { protocol: 'rumor', nodes: 4, seed: 5, topology: 'mesh', knobs: { stop: 'coin', latency: 'lognormal(20ms,0.5)' }, commands: ['0ms inject 1', '1s kill 2'] },
-  knob: 'fanout', values: '1, 2', nodes: '20, 60', runs: '6', until: '',
+  setup: { protocol: 'rumor', nodes: 20, seed: 5, topology: 'mesh', knobs: { stop: 'coin', k: '4', latency: 'lognormal(20ms,0.5)' }, commands: ['0ms inject 1', '1s kill 2'] },
+  knob: 'fanout', values: '1, 2', nodes: '20, 60', runs: '6', until: '', horizon: '', measure: 'metric:rounds_to_all',
 };
-
-/** All runs of a question, in two requests per point. */
-function answered({ runs, until, setup, ...question }) {
-  const cells = glue.cells({ ...setup, knobs: {} }, axesOf({ runs, until, setup, ...question }));
-  return cells.map((cell) => {
-    const first = Number(setup.seed);
-    const rows = [glue.trials(cell.setup, until, first, 4), glue.trials(cell.setup, until, first + 4, Number(runs) - 4)];
-    return { cell, rows, runs: Number(runs), capped: 0 };
-  });
-}
 
 const numbers = (csv) => csv.trim().split('\n').map((row) => row.split(/,(?![^(]*\))/).map((field) => (field === '' || Number.isNaN(Number(field)) ? field : Number(field))));
 
-test('the table of a sweep is that of gossip-lab', () => {
-  const points = answered(QUESTION);
-  const summaries = points.map((point) => metrics.map((_, m) => glue.summary(column(point, m, width))));
-  assert.deepEqual(numbers(sweepCsv(points, summaries, metrics)), numbers(golden));
+test('the table of a sweep is that of gossip-lab', async () => {
+  const { result } = await answer(QUESTION);
+  assert.deepEqual(numbers(await result.csv(worker)), numbers(golden));
 });
 
 test('the line for the shell says all that varies', () => {
-  assert.equal(commandLine(QUESTION), 'gossip-lab sweep --protocol rumor --nodes 20,60 --seed 5 --runs 6 --set fanout=1,2 ' +
-    '--set "latency=lognormal(20ms,0.5)" --set stop=coin --at "0ms inject 1" --at "1s kill 2" --csv');
+  assert.equal(commandLine({ question: QUESTION }), 'gossip-lab sweep --protocol rumor --preset classroom --nodes 20,60 --seed 5 --runs 6 ' +
+    '--set fanout=1,2 --set k=4 --set "latency=lognormal(20ms,0.5)" --set stop=coin --at "0ms inject 1" --at "1s kill 2" --csv');
   const ring = { ...QUESTION, knob: '', until: '60s', setup: { ...QUESTION.setup, topology: 'random 4', knobs: {}, commands: [] } };
-  assert.equal(commandLine(ring), 'gossip-lab sweep --protocol rumor --nodes 20,60 --seed 5 --runs 6 --topology "random 4" --until 60s --csv');
+  assert.equal(commandLine({ question: ring }), 'gossip-lab sweep --protocol rumor --preset classroom --nodes 20,60 --seed 5 --runs 6 --topology "random 4" --until 60s --csv');
 });
 
 test('what is absurd is refused before anything runs', () => {
   const fields = (change) => excesses({ ...QUESTION, ...change }).map(({ field }) => field);
   assert.deepEqual(fields({}), []);
   assert.deepEqual(fields({ runs: '1000000000' }), ['runs']);
+  assert.deepEqual(fields({ horizon: 'soon' }), ['horizon']);
   assert.deepEqual(fields({ runs: 'many' }), ['runs']);
   assert.deepEqual(fields({ setup: { ...QUESTION.setup, seed: 4294967295 } }), ['runs']);
   assert.deepEqual(fields({ nodes: '20000', runs: '1000', values: '1,2,3,4' }), ['nodes']);
@@ -82,20 +72,20 @@ test('values are read as they lie on an axis', () => {
   }
 });
 
-test('clusters of several sizes lie along the axis, a line for each value; alone, the values do', () => {
-  const cells = (question) => glue.cells({ ...question.setup, knobs: {} }, axesOf(question));
+test('clusters of several sizes lie along the axis, a line for each value; alone, the values do', async () => {
+  const points = async (question) => (await answer({ ...question, runs: '1' })).reading.points;
+  const cells = async (question) => (await points(question)).map(({ cell }) => cell);
   const view = { knob: knobNamed('fanout'), log: true, y: 'Time' };
-  const none = (length) => Array.from({ length }, () => null);
-  const sizes = pictureOf(cells(QUESTION), none(4), none(4), view);
+  const sizes = pictureOf(await points(QUESTION), view);
   assert.deepEqual(sizes.lines.map(({ label, dots }) => [label, dots.map(({ x }) => x)]), [['Fanout 1', [20, 60]], ['Fanout 2', [20, 60]]]);
   assert.ok(sizes.x.log);
   const modes = { ...QUESTION, knob: 'mode', values: 'push, pull', nodes: '20' };
-  const words = pictureOf(cells(modes), none(2), none(2), { ...view, knob: knobNamed('mode') });
+  const words = pictureOf(await points(modes), { ...view, knob: knobNamed('mode') });
   assert.deepEqual([words.lines.length, words.x.words, words.x.log], [1, ['push', 'pull'], false]);
   assert.match(sentenceOf(words), /Time versus mode/);
   const delay = metrics.find(({ name }) => name === 'delay_mean');
-  assert.equal(unitOf(delay, cells(QUESTION), () => 'timers'), 'seconds');
-  assert.equal(unitOf(delay, cells({ ...QUESTION, knob: 'clock', values: 'rounds, sweep' }), () => 'timers'), 'rounds');
+  assert.equal(unitOf(delay, await cells(QUESTION), () => 'timers'), 'seconds');
+  assert.equal(unitOf(delay, await cells({ ...QUESTION, knob: 'clock', values: 'rounds, sweep' }), () => 'timers'), 'rounds');
 });
 
 test('theory is drawn where there is one, else a sentence says why not', () => {
@@ -105,7 +95,7 @@ test('theory is drawn where there is one, else a sentence says why not', () => {
   assert.ok(Math.abs(rounds.leading - (Math.log(1000) / Math.log(4) + Math.log(1000) / 3)) < 1e-9);
   const timers = glue.expected(setup({}), '', 'rounds_to_all');
   assert.equal(timers.value, null);
-  assert.match(theoryOf([rounds, timers]), /^Dashed lines show the theory: .*Dotted.*No theory applies to the other points: Periodic timers/);
+  assert.match(theoryOf({ points: [{ expected: rounds }, { expected: timers }] }), /^Dashed lines show the theory: .*Dotted.*No theory applies to the other points: Periodic timers/);
   for (const { name } of metrics) assert.match(glue.expected(setup({}), '60s', name).sentence, /\.$/);
 });
 

@@ -13,8 +13,8 @@ const LONGEST_FUNCTION = 70;
 const LAYERS = [[''], ['lessons'], ['tools'], ['overlays'], ['views', 'actions'], ['session'], ['captions'], ['stage'], ['ui'], ['words'], ['engine']];
 /** Each folder in these layers is a part. Parts do not import one another, with the exceptions below. */
 const PART_LAYERS = ['tools', 'overlays'];
-/** Who may import a part. Both run their simulations as the lab does. */
-const PART_USERS = { 'tools/lab': ['tools/cluster', 'lessons'] };
+/** Who may import a part. Two run their simulations as the lab does, which in turn shows What if's measures. */
+const PART_USERS = { 'tools/lab': ['tools/cluster', 'lessons'], 'tools/workbench': ['tools/lab'] };
 const root = new URL('../../../', import.meta.url);
 const scripts = (/** @type {string} */ folder) =>
   listFiles(new URL(folder, root), { recursive: true })

@@ -10,6 +10,7 @@ import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js
 import { sweepOf } from '../../../www/tools/workbench/what-if/sweep.js';
 import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';
 import { loadEngine } from '../lessons/engine.js';
+import { answerHandover, worker } from '../what-if/lab.js';
 
 const glue = await loadEngine();
 const catalog = glue.catalog();
@@ -81,17 +82,13 @@ test('All values takes its rates over the same time as the panel, however long t
 });
 
 async function expectSameInLab(answer, name, values) {
-  const { setup, question, seeds, comparisons } = answer;
-  const { vary, scope } = await sweepOf(client, answer, question, anyField(appOf(setup), name));
-  for (const [side, value] of Object.entries(values)) {
-    const rows = requests.measuredRows(await vary(setup, [[name, value]]), scope, Number(setup.seed), seeds);
-    for (const [index, id] of scope.measures.entries()) {
-      const column = rows.filter((_, i) => i % (scope.measures.length + 1) === index);
-      assert.equal(
-        glue.summary(column).p50.toPrecision(9),
-        comparisons[index][side].value.toPrecision(9),
-        `${id} ${side}`,
-      );
-    }
+  const { setup, question, comparisons } = answer;
+  const { run, plan } = await sweepOf(client, answer, question, anyField(appOf(setup), name));
+  const { result } = await answerHandover({ run, plan: { ...plan, values: Object.values(values).join() } });
+  for (const [index, id] of plan.scope.measures.entries()) {
+    result.shown = id;
+    const medians = (await result.read(worker)).points.map(({ median }) => median.value.toPrecision(9));
+    const expected = Object.keys(values).map((side) => comparisons[index][side].value.toPrecision(9));
+    assert.deepEqual(medians, expected, id);
   }
 }

@@ -24,6 +24,7 @@ import {
 } from '../../../www/tools/workbench/what-if/wording.js';
 import { words } from '../../../www/words/words.js';
 import { loadEngine } from '../lessons/engine.js';
+import { answerHandover } from '../what-if/lab.js';
 
 const glue = await loadEngine();
 const catalog = glue.catalog();
@@ -399,11 +400,10 @@ test('the ring is the run on stage: its outcome is at the very moment when the l
 test('All values leaves out the values that the run cannot have, and repeats the figures of the panel', async () => {
   const { measurement, findings } = await answer('nodes 8; at 1s inject 1; at 2s kill 4', 'nodes', '7');
   const { setup, question } = measurement;
-  const { plan, scope } = await sweepOf(client, measurement, question, fieldOf(setup, 'nodes'));
+  const { run, plan } = await sweepOf(client, measurement, question, fieldOf(setup, 'nodes'));
   assert.equal(plan.nodes, '4, 7, 10, 20, 50, 100');
-  const rows = requests.measuredRows(setup, scope, Number(setup.seed), plan.runs);
-  const firstColumn = [...rows].filter((_, i) => i % (scope.measures.length + 1) === 0);
-  assert.equal(glue.summary(Float64Array.from(firstColumn)).p50, findings[0].comparison.after.value);
+  const { medians } = await answerHandover({ run, plan: { ...plan, nodes: '7', measure: undefined } });
+  assert.deepEqual(medians, [findings[0].comparison.after.value]);
 });
 
 test('figures have two digits and their unit, and axes end at round numbers', () => {
@@ -440,7 +440,7 @@ test('All values opens on a measure that the change has moved', async () => {
   const { measurement } = await answer('nodes 20; set stop sends; set k 12; at 0s inject 1', 'mode', 'push-pull');
   const { setup, question } = measurement;
   const { plan } = await sweepOf(client, measurement, question, fieldOf(setup, 'mode'));
-  assert.deepEqual([question.measures[0].id, plan.measures[0]], ['missed', 'last-delivery']);
+  assert.deepEqual([question.measures[0].id, plan.measure], ['missed', 'last-delivery']);
 });
 
 test('link capacity reads in kB/s, also between its steps', () => {

@@ -1,6 +1,7 @@
 /** How much a sweep on the page may ask for. */
+import { parseDuration } from '../../engine/duration.js';
 import { words } from '../../words/words.js';
-import { valuesIn } from './question.js';
+import { valuesIn } from './values.js';
 
 /** @import { Problem } from '../../engine/types.js' */
 /** @import { Question } from './types.js' */
@@ -15,7 +16,7 @@ const MOST_NODES_RUN = 50_000_000;
 const LAST_SEED = 2 ** 32 - 1;
 
 /** What is out of bounds, before the engine is asked. @param {Question} question @returns {Problem[]} */
-export function excesses({ setup, knob, values, nodes, runs }) {
+export function excesses({ setup, knob, values, nodes, runs, horizon }) {
   const lines = knob ? valuesIn(values).length : 1;
   const sizes = valuesIn(nodes);
   const problem = (/** @type {string} */ field, /** @type {string} */ message) => [{ field, message }];
@@ -23,6 +24,7 @@ export function excesses({ setup, knob, values, nodes, runs }) {
   if (!/^\d+$/.test(runs.trim()) || Number(runs) < least || Number(runs) > most) {
     return problem('runs', words.lab.refused.runs(least, most, runs));
   }
+  if (horizon && !(parseDuration(horizon) > 0)) return problem('horizon', words.lab.refused.horizon(horizon));
   if (Number(setup.seed) + Number(runs) - 1 > LAST_SEED) return problem('runs', words.lab.refused.seeds(Number(setup.seed)));
   if (lines * sizes.length > MOST_POINTS) {
     return problem(lines > sizes.length ? 'values' : 'nodes', words.lab.refused.points(lines * sizes.length, MOST_POINTS));

@@ -1,24 +1,27 @@
 /** The lab: the same run many times over, with one thing changed. */
-import { el } from '../../ui/dom.js';
+import { commandedSettings } from '../../session/setup.js';
+import { Dialog } from '../../ui/dialog.js';
 import { failLoad } from '../../ui/on-demand.js';
 import { words } from '../../words/words.js';
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  const dialog = el('dialog', { id: 'lab', 'aria-labelledby': 'lab-title' });
-  document.body.append(dialog);
   /** Made when it is first wanted, and anew in another language. @type {{ lab: import('./lab.js').Lab, said: typeof words } | null} */
   let made = null;
-  async function labHere() {
+  const dialog = new Dialog('lab', {
+    size: 'wide',
+    isBusy: () => made?.lab.isRunning ?? false,
+    onClose: () => made?.lab.cancel(),
+  });
+  /** @param {import('./types.js').Handover} [handed] */
+  async function open(handed) {
     const { Lab } = await import('./lab.js').catch(failLoad);
-    if (made?.said === words) return made.lab;
-    dialog.replaceChildren();
-    made = { said: words, lab: new Lab(dialog, { client: app.client, pool: app.pool, catalog: app.catalog, current: () => app.done }) };
-    return made.lab;
+    if (made?.said !== words) made = { said: words, lab: new Lab(app, dialog) };
+    made.lab.open({ run: app.done, protocol: app.protocol, commanded: commandedSettings(app.run) }, handed);
   }
   return {
     actions: {
-      lab: { keys: ['q'], needs: 'turn', place: 'more', act: async (_, preset) => (await labHere()).open(preset) },
+      lab: { keys: ['q'], needs: 'turn', place: 'more', act: (_, handed) => open(handed) },
     },
   };
 };

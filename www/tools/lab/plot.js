@@ -1,15 +1,16 @@
 /** A sweep as a plot: medians with their 90% bands, theory dashed, and the leading terms of its formula dotted. */
 import { el } from '../../ui/dom.js';
-import { render } from '../../vendor/lit-html-3.3.3.js';
+import { nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { drawingAsSvg } from '../../views/export.js';
 import { figure } from '../../views/figure.js';
-import { plotView } from '../../views/plot/index.js';
-import { COLOR } from '../../views/shapes.js';
+import { drawPlot } from '../../views/plot/index.js';
+import { COLOR, heading, paragraph } from '../../views/shapes.js';
 import { svgImage } from '../../views/slides/element-image.js';
 import { FONT } from '../../views/text.js';
-import { decimal, percent } from '../../words/words.js';
+import { decimal, percent, words } from '../../words/words.js';
 
 /** @import { Line, Picture } from './types.js' */
+/** @typedef {{ title: string, above: string, below: string }} Captions */
 
 /** The last of the page's seven ordered colors is too pale for a line. */
 const COLORS = 6;
@@ -18,6 +19,7 @@ const MAX_OWN_TICKS = 8;
 /** Beyond this ratio of the highest value to the lowest, a linear axis would flatten all lines but one. */
 const LOG_RATIO = 20;
 const EXPORT_SIZE = { width: 1216, height: 656 };
+const CAPTION_GAP = 10;
 
 export class Plot {
   element = el('div', { className: 'plot' });
@@ -37,23 +39,29 @@ export class Plot {
     this.restyle();
   }
 
+  clear() {
+    this.#shown = null;
+    render(nothing, this.element);
+  }
+
   restyle() {
     const { element } = this;
     if (!this.#shown || element.clientWidth === 0) return;
     const { plot, description } = this.#shown;
     const scale = Number.parseFloat(getComputedStyle(element).fontSize) / FONT;
     const size = { width: element.clientWidth / scale, height: element.clientHeight / scale };
-    render(figure({ ...draw(plot, '', size), title: description }, size), element);
+    const { body, bottom } = drawPlot(plot, { x: 0, y: 0, ...size });
+    render(figure({ title: description, description: '', body, height: bottom }, size), element);
   }
 
   /**
-   * Returns null before the first result.
-   * @param {string} title
+   * Returns the chart between its captions, so that it can stand alone on a slide; null before the first result.
+   * @param {Captions} captions
    * @returns {Promise<Blob | null>}
    */
-  async asPng(title) {
+  async asPng(captions) {
     if (!this.#shown) return null;
-    const drawing = draw(this.#shown.plot, title, EXPORT_SIZE);
+    const drawing = drawSlide(this.#shown.plot, captions);
     const image = await svgImage(drawingAsSvg(drawing, EXPORT_SIZE, { margin: 32, colors: this.element }));
     const canvas = el('canvas', { width: image.width, height: image.height });
     canvas.getContext('2d')?.drawImage(image, 0, 0);
@@ -63,49 +71,84 @@ export class Plot {
 
 /**
  * @param {import('../../views/types.js').Plot} plot
- * @param {string} title
- * @param {{ width: number, height: number }} size
+ * @param {Captions} captions
+ * @returns {import('../../views/types.js').Drawing}
  */
-const draw = (plot, title, size) => plotView.draw(plot, { kind: 'plot', plot, title }, { ...size, clock: 0 });
+function drawSlide(plot, { title, above, below }) {
+  const { width, height } = EXPORT_SIZE;
+  const note = (/** @type {string} */ text, top = 0) => paragraph(2, top, text, width - 8, { color: COLOR.soft });
+  const head = heading(title, width);
+  const subtitle = note(above, head.height);
+  const top = head.height + subtitle.height + CAPTION_GAP;
+  const footHeight = note(below).height + CAPTION_GAP;
+  const { body, bottom } = drawPlot(plot, { x: 0, y: top, width, height: height - top - footHeight });
+  const foot = note(below, bottom + CAPTION_GAP);
+  return { title, description: '', body: [head.body, subtitle.body, body, foot.body], height: bottom + footHeight };
+}
 
 /**
  * @param {Picture} picture
  * @returns {import('../../views/types.js').Plot}
  */
-function plotOf({ lines, x, y, isWide }) {
+function plotOf({ lines, x, y, isWide, isShare, theory = '' }) {
   const colorOf = (/** @type {number} */ index) =>
     lines.length === 1 ? COLOR.current : `var(--scale-${1 + Math.round((index * (COLORS - 1)) / (lines.length - 1))})`;
   const bands = lines.map((line, index) => {
-    const [low, high] = [seriesOf(line, (dot) => dot.summary?.p5), seriesOf(line, (dot) => dot.summary?.p95)];
+    // Without a median, the few runs that finished would suggest a value.
+    const edge = (/** @type {'p5' | 'p95'} */ name) =>
+      seriesOf(line, (dot) => (dot.median === null ? null : dot.summary?.[name]));
+    const [low, high] = [edge('p5'), edge('p95')];
     return { x: low.x, low: low.y, high: high.y, color: colorOf(index) };
   });
-  const plotted = lines.flatMap((line, index) => {
-    const color = colorOf(index);
-    return [
-      { ...seriesOf(line, (dot) => dot.summary?.p50), color, label: line.label, dots: true },
-      { ...seriesOf(line, (dot) => dot.expected?.value), color, label: '', dash: '10 9' },
-      { ...seriesOf(line, (dot) => dot.expected?.leading), color, label: '', dash: '1 8' },
-    ];
+  const measured = lines.map((line, index) => {
+    const series = { x: line.dots.map((dot) => dot.x), y: line.dots.map((dot) => dot.median) };
+    return { ...series, color: colorOf(index), label: line.label, dots: true, symbol: index };
   });
+  /** @type {(name: 'value' | 'leading', dash: string, label: string) => import('../../views/types.js').PlotLine[]} */
+  const expected = (name, dash, label) => {
+    const all = lines.map((line, index) => ({
+      ...seriesOf(line, (dot) => dot.expected?.[name]),
+      color: colorOf(index),
+    }));
+    const drawn = all.filter((line) => line.x.length > 0).map((line) => ({ ...line, dash, label: '' }));
+    // A line without points gives the legend one entry for all colors.
+    return drawn.length > 0 ? [...drawn, { x: [], y: [], color: COLOR.soft, dash, label }] : [];
+  };
+  const plotted = [...measured, ...expected('value', '10 9', theory), ...expected('leading', '1 8', words.lab.leading)];
   const positions = [...new Set(lines.flatMap(({ dots }) => dots.map((dot) => dot.x)))].sort((a, b) => a - b);
-  const highest = Math.max(0, ...bands.flatMap(({ high }) => high), ...plotted.flatMap((line) => line.y));
+  const highest = Math.max(0, ...bands.flatMap(({ high }) => high), ...plotted.flatMap((line) => line.y.map(Number)));
   const lowest = Math.min(...bands.flatMap(({ low }) => low));
+  // The labels of unfinished runs stand above their points.
+  const headroom = lines.some(({ dots }) => dots.some(({ losses }) => losses)) ? 1.3 : 1.06;
   const isLog = isWide && lowest > 0 && highest > LOG_RATIO * lowest;
   const range = isLog
-    ? { log: true, min: 10 ** Math.floor(Math.log10(lowest)), max: highest * 1.2 }
-    : { max: highest * 1.06 || 1 };
+    ? { log: true, min: 10 ** Math.floor(Math.log10(lowest)), max: highest * 1.2 * headroom }
+    : { max: highest * headroom || 1 };
+  const marks = lines.flatMap(({ label, dots }) =>
+    dots
+      .filter(({ losses }) => losses)
+      .map(({ x, median, losses }) => ({
+        x,
+        y: median ?? range.max,
+        label: label ? `${label}: ${losses}` : losses,
+        shape: /** @type {'beyond' | 'note'} */ (median === null ? 'beyond' : 'note'),
+      })),
+  );
+  const format = (/** @type {number} */ value) =>
+    isShare ? percent(value, 1, 3) : decimal(Number(value.toPrecision(6)), 6, 0);
   return {
     title: '',
     x: {
-      label: x.title,
+      label: x.log ? words.lab.logScale(x.title) : x.title,
       log: x.log,
       ...paddedRange(positions, x.log),
       ticks: x.words || positions.length <= MAX_OWN_TICKS ? positions : undefined,
       format: (value) => tickText(x, value),
     },
-    y: { label: y, ...range, format: (value) => decimal(Number(value.toPrecision(6)), 6, 0) },
+    y: { label: isLog ? words.lab.logScale(y) : y, ...range, format },
     lines: plotted,
     bands,
+    marks,
   };
 }
 
@@ -115,7 +158,7 @@ function plotOf({ lines, x, y, isWide }) {
  * @param {(dot: Line['dots'][number]) => number | null | undefined} read
  */
 function seriesOf({ dots }, read) {
-  const known = dots.filter((dot) => typeof read(dot) === 'number').sort((a, b) => a.x - b.x);
+  const known = dots.filter((dot) => typeof read(dot) === 'number');
   return { x: known.map((dot) => dot.x), y: known.map((dot) => Number(read(dot))) };
 }
 

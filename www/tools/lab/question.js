@@ -3,13 +3,12 @@ import { shapeOf } from '../../engine/network.js';
 import { durationUs } from '../../engine/pace.js';
 import { words } from '../../words/words.js';
 
-/** @import { Catalog, Cell, Knob, Setup } from '../../engine/types.js' */
-/** @import { Question } from './types.js' */
+/** @import { Catalog, Knob } from '../../engine/types.js' */
 
 /** The shapes that the usual course project compares. */
 export const COURSE_SHAPES = 'mesh, line, cube, imperfect cube';
-/** Longer neighbor lists come from an edge list, and would not fit on a command line. */
-const MAX_SHOWN_TOPOLOGY = 4000;
+/** Sets a metric apart from a measure of What if with the same name. */
+export const METRIC_PREFIX = 'metric:';
 
 /**
  * Describes the topology as a setting to vary.
@@ -21,22 +20,6 @@ export function topologyKnob({ topologies }) {
   const text = { label: words.settings.labels.topology, help: words.settings.topology, allowed: choices.join(', ') };
   const rest = { default: 'mesh', range: null, live: false, source: '', group: '' };
   return { name: 'topology', kind: 'choice', choices, ...text, ...rest };
-}
-
-/** A list with commas; one inside brackets, as in `lognormal(20ms,0.5)`, belongs to the value. @param {string} text */
-export const valuesIn = (text) => text.split(/,(?![^(]*\))/).map((value) => value.trim());
-
-/**
- * All settings that a table shows: what varies first, then the others that are not at their default.
- * @param {Question} question @returns {{ name: string, values: string }[]}
- */
-export function axesOf({ setup, knob, values, nodes }) {
-  const others = Object.entries(setup.knobs).filter(([name]) => name !== knob).sort();
-  return [
-    { name: 'nodes', values: valuesIn(nodes).join(',') },
-    ...(knob ? [{ name: knob, values: valuesIn(values).join(',') }] : []),
-    ...others.map(([name, value]) => ({ name, values: value })),
-  ];
 }
 
 /** Values to begin with, for a knob that nobody has varied yet. @param {Knob} knob */
@@ -60,24 +43,3 @@ export function placeOf(kind, text) {
 
 /** @param {string} text */
 const shareOf = (text) => (text.endsWith('%') ? parseFloat(text) / 100 : Number(text));
-
-/**
- * The line for a shell that gives the same numbers.
- * @param {Question} question
- */
-export function commandLine(question) {
-  const { setup, until, runs } = question;
-  const [{ values: nodes }, ...knobs] = axesOf(question);
-  const topology = knobs.find(({ name }) => name === 'topology')?.values ?? setup.topology;
-  const flags = [
-    ['--protocol', setup.protocol], ['--nodes', nodes], ['--seed', String(setup.seed)], ['--runs', runs.trim()],
-    ...(topology && topology !== 'mesh' ? [['--topology', topology.length > MAX_SHOWN_TOPOLOGY ? 'FILE' : topology]] : []),
-    ...knobs.filter(({ name }) => name !== 'topology').map(({ name, values }) => ['--set', `${name}=${values}`]),
-    ...setup.commands.map((command) => ['--at', command]),
-    ...(until.trim() ? [['--until', until.trim()]] : []),
-  ];
-  return `gossip-lab sweep ${flags.map(([flag, value]) => `${flag} ${quoted(value)}`).join(' ')} --csv`;
-}
-
-/** @param {string} word */
-const quoted = (word) => (/^[\w.,=%:-]+$/.test(word) ? word : `"${word.replace(/["\\$`]/g, '\\$&')}"`);

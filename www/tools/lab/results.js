@@ -3,19 +3,23 @@ import { usesRounds } from '../../session/setup.js';
 import { decimal, words as say } from '../../words/words.js';
 import { placeOf } from './question.js';
 
-/** @import { Cell, Expected, Knob, Metric, Summary } from '../../engine/types.js' */
+/** @import { Cell, Knob, Metric, Summary } from '../../engine/types.js' */
 /** @import { Line, Picture, Point } from './types.js' */
 
+/** A setting's values that span less than this factor read better on a linear axis. */
+const MIN_LOG_RATIO = 10;
+
 /** The value of a setting in a cell. @param {Cell} cell @param {string} name */
-const chosen = ({ chosen }, name) => chosen.find(([axis]) => axis === name)?.[1] ?? '';
+export const chosen = ({ chosen }, name) => chosen.find(([axis]) => axis === name)?.[1] ?? '';
 
 /**
  * Clusters of several sizes lie along the axis, with a line for each value of the knob; else the knob's values do.
- * @param {Cell[]} cells @param {(Summary | null)[]} summaries @param {(Expected | null)[]} expected
+ * @param {(import('./types.js').PointReading & { losses: string })[]} points
  * @param {{ knob: Knob | undefined, log: boolean, y: string }} view
  * @returns {Picture}
  */
-export function pictureOf(cells, summaries, expected, { knob, log, y }) {
+export function pictureOf(points, { knob, log, y }) {
+  const cells = points.map(({ cell }) => cell);
   const bySize = new Set(cells.map((cell) => chosen(cell, 'nodes'))).size > 1 || !knob;
   const along = bySize ? { name: 'nodes', kind: 'int', title: say.settings.labels.nodes } : { name: knob.name, kind: knob.kind, title: knob.label };
   const words = [...new Set(cells.map((cell) => chosen(cell, along.name)))];
@@ -24,14 +28,15 @@ export function pictureOf(cells, summaries, expected, { knob, log, y }) {
   const xs = measured ? /** @type {number[]} */ (places) : words.map((_, place) => place);
   /** @type {Map<string, Line>} */
   const lines = new Map();
-  cells.forEach((cell, i) => {
+  points.forEach(({ cell, median, summary, expected, losses }) => {
     const value = bySize && knob ? chosen(cell, knob.name) : '';
     const label = value && knob && knob.name !== 'topology' ? `${knob.label} ${value}` : value;
     const line = lines.get(label) ?? { label, value, dots: [] };
-    line.dots.push({ x: xs[words.indexOf(chosen(cell, along.name))], summary: summaries[i], expected: expected[i] });
+    line.dots.push({ x: xs[words.indexOf(chosen(cell, along.name))], median: median?.value ?? null, summary, expected, losses });
+    line.dots.sort((a, b) => a.x - b.x);
     lines.set(label, line);
   });
-  const canBeLog = measured && xs.every((x) => x > 0);
+  const canBeLog = measured && xs.every((x) => x > 0) && (bySize || Math.max(...xs) >= MIN_LOG_RATIO * Math.min(...xs));
   return { lines: [...lines.values()], x: { title: along.title, kind: along.kind, log: log && canBeLog, words: measured ? null : words }, y, ...(knob?.name === 'topology' && { isWide: true }) };
 }
 
@@ -61,12 +66,12 @@ const STATISTICS = Object.freeze(/** @type {const} */ (['mean', 'sd', 'p5', 'p50
 
 /**
  * A row for each point and metric, as `gossip-lab sweep --csv` prints it.
- * @param {Point[]} points @param {(Summary | null)[][]} summaries  By point, then by metric. @param {Metric[]} metrics
+ * @param {Cell[]} cells @param {(Summary | null)[][]} summaries  By point, then by metric. @param {Pick<Metric, 'name'>[]} metrics
  */
-export function sweepCsv(points, summaries, metrics) {
-  const knobs = points[0].cell.chosen.map(([name]) => name).filter((name) => name !== 'nodes');
+export function sweepCsv(cells, summaries, metrics) {
+  const knobs = cells[0].chosen.map(([name]) => name).filter((name) => name !== 'nodes');
   const head = ['protocol', 'nodes', ...knobs, 'metric', 'count', ...STATISTICS];
-  const rows = points.flatMap(({ cell }, i) => metrics.map(({ name }, m) => {
+  const rows = cells.flatMap((cell, i) => metrics.map(({ name }, m) => {
     const summary = summaries[i][m];
     const numbers = STATISTICS.map((which) => summary?.[which] ?? '');
     return [cell.setup.protocol, chosen(cell, 'nodes'), ...knobs.map((knob) => chosen(cell, knob)), name, summary?.count ?? 0, ...numbers];

@@ -4,19 +4,11 @@
 const SLICE_MS = 200;
 
 /** @typedef {string | import('../../engine/types.js').Scope} Ending A stop condition, or the measures to wait for. */
-
 /**
- * Returns a row for each seed. A count of 0 only checks the setup.
- * @param {import('../../engine/pool.js').Lease} worker
- * @param {import('../../engine/types.js').Setup} setup
- * @param {Ending} until
- * @param {number} first
- * @param {number} count
+ * A row of metrics for each seed, or else What if's samples.
+ * @template {Ending} Until
+ * @typedef {Until extends string ? Float64Array : import('../../engine/types.js').Sample[]} Batch
  */
-export function askRows(worker, setup, until, first, count) {
-  if (typeof until === 'string') return worker.ask('trials', setup, until, first, count);
-  return worker.ask('measuredRows', setup, until, first, count);
-}
 
 /** Hands out the runs of all cells, so that all of them grow side by side and a slow one holds up no other. */
 export class Queue {
@@ -63,10 +55,11 @@ export class Queue {
 
 /**
  * Runs every setup with the seeds from `first` on. Rejects when `signal` aborts.
+ * @template {Ending} Until
  * @param {import('../../engine/pool.js').Pool} pool
  * @param {import('../../engine/types.js').Setup[]} setups
- * @param {{ first: number, runs: number, until: Ending, workers: number, signal: AbortSignal }} plan
- * @param {(cell: number, rows: Float64Array, count: number) => void} onRows
+ * @param {{ first: number, runs: number, until: Until, workers: number, signal: AbortSignal }} plan
+ * @param {(cell: number, rows: Batch<Until>, count: number) => void} onRows
  */
 export async function sweep(pool, setups, { first, runs, until, workers, signal }, onRows) {
   const queue = new Queue(setups.length, runs, workers);
@@ -76,9 +69,11 @@ export async function sweep(pool, setups, { first, runs, until, workers, signal 
    */
   const runTimed = async (worker, { cell, from, count }) => {
     const start = performance.now();
-    const rows = await askRows(worker, setups[cell], until, first + from, count);
+    const rows = await (typeof until === 'string'
+      ? worker.ask('trials', setups[cell], until, first + from, count)
+      : worker.ask('measure', setups[cell], until, first + from, count));
     queue.took(cell, count, performance.now() - start);
-    return rows;
+    return /** @type {Batch<Until>} */ (rows);
   };
   const work = async () => {
     for (let next = queue.take(); next; next = queue.take()) {

@@ -1,27 +1,22 @@
 /** A sweep as a table: every point in numbers. */
 import { el } from '../../ui/dom.js';
 import { count, words } from '../../words/words.js';
-import { figure } from './results.js';
-
-/** @import { Expected, Knob, Summary } from '../../engine/types.js' */
-/** @import { Point } from './types.js' */
+import { chosen, figure } from './results.js';
 
 /**
- * @param {Point[]} points @param {(Summary | null)[]} summaries @param {(Expected | null)[]} expected
- * @param {{ knob: Knob | undefined, title: string }} about
+ * @param {import('./types.js').Reading} reading
+ * @param {{ knob: import('../../engine/types.js').Knob | undefined, title: string }} about
  */
-export function tableOf(points, summaries, expected, { knob, title }) {
-  const value = (/** @type {Point} */ { cell }, /** @type {string} */ name) => cell.chosen.find(([axis]) => axis === name)?.[1] ?? '';
-  const leading = expected.some((one) => one !== null && one.leading !== null);
+export function tableOf({ points }, { knob, title }) {
+  const leading = points.some(({ expected }) => expected !== null && expected.leading !== null);
   const say = words.lab;
   const heads = [words.settings.labels.nodes, ...(knob ? [knob.label] : []), ...say.heads, ...(leading ? [say.leading] : [])];
-  const rows = points.map((point, i) => {
-    const summary = summaries[i];
+  const rows = points.map(({ cell, results, median, summary, expected }) => {
     const came = summary?.count ?? 0;
-    const numbers = [summary?.p50, summary?.p5, summary?.p95, summary?.mean].map(figure);
-    const runs = came === point.runs ? count(point.runs) : words.number.of(came, point.runs);
-    const theory = [figure(expected[i]?.value), ...(leading ? [figure(expected[i]?.leading)] : [])];
-    return [count(Number(value(point, 'nodes'))), ...(knob ? [value(point, knob.name)] : []), ...numbers, runs, ...theory];
+    const numbers = [median?.value, summary?.p5, summary?.p95, summary?.mean].map(figure);
+    const runs = came === results.length ? count(came) : words.number.of(came, results.length);
+    const theory = [figure(expected?.value), ...(leading ? [figure(expected?.leading)] : [])];
+    return [count(Number(chosen(cell, 'nodes'))), ...(knob ? [chosen(cell, knob.name)] : []), ...numbers, runs, ...theory];
   });
   return el('table', {},
     el('caption', {}, title),

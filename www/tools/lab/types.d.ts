@@ -1,9 +1,11 @@
 /** What the lab's parts hand to one another. */
-import type { Cell, Expected, Knob, Metric, Scope, Setup, Summary } from '../../engine/types.js';
+import type { Asked, Cell, Expected, Measured, Metric, Protocol, Sample, Scope, Setup, Summary } from '../../engine/types.js';
+import type { lab } from '../../words/en/lab.js';
+import type { Result } from './result.js';
 
 /** As somebody wrote it. */
 export interface Question {
-  /** What does not vary, and the first seed. */
+  /** The explicit settings, the first seed, and the commands with the size that they were written for. */
   setup: Setup;
   /** The knob that varies, or nothing. */
   knob: string;
@@ -15,16 +17,69 @@ export interface Question {
   runs: string;
   /** `60s`, `all`, `quiet`; empty is what the command line takes. */
   until: string;
+  /** How long a measure waits after the last command; empty for What if's default. */
+  horizon: string;
+  /** The id of the measure to show first, or the name of a metric after `METRIC_PREFIX`. */
+  measure: string;
+  /** All measures to take. Only a question about the stage's own commands has them. */
+  measures?: string[];
+  /** The period of rates in microseconds, if What if has chosen it already. */
+  window?: number;
+  /** Whether the headline compares the sizes, although a knob varies too. */
+  isAboutSize?: boolean;
+  /** The id of the action that was added to the stage's commands, because they had nothing to measure. */
+  added?: string;
 }
 
-/** One combination of settings, and what has come of it so far. */
+/** The run on stage. */
+export interface Stage {
+  run: Setup;
+  protocol: Protocol;
+  /** The settings that its commands have changed. */
+  commanded: Setup['knobs'];
+}
+
+export interface Ready {
+  id: keyof typeof lab.ready;
+  question: Question;
+}
+
+/** One combination of settings, and its runs so far. */
 export interface Point {
   cell: Cell;
-  /** Every metric of every run so far, as the engine answers them. */
+  /** In a sweep of metrics: every metric of every run, and then 1 if the run missed its stop condition. */
   rows: Float64Array[];
+  /** In a sweep of What if's measures. */
+  samples: Sample[];
   runs: number;
-  /** Runs that waited in vain. */
+}
+
+export interface Statistics {
+  /** Null before the first run. */
+  median: Measured | null;
+  /** Of the runs with a value. */
+  summary: Summary | null;
+}
+
+export interface PointReading extends Statistics {
+  cell: Cell;
+  results: Measured[];
+  /** How many runs missed their stop condition. */
   capped: number;
+  expected: Expected | null;
+}
+
+/** One measure or metric of a result at one moment, in the unit that is shown. */
+export interface Reading {
+  result: Result;
+  id: string;
+  state: Result['state'];
+  runsDone: number;
+  asked?: Omit<Asked, 'unit'> & { unit: Asked['unit'] | 'rounds' };
+  metric?: Metric;
+  points: PointReading[];
+  /** Whether the theory is that of nodes that never stop. */
+  dropsStopRule?: boolean;
 }
 
 /** What is drawn: one line per value of the knob, or one in all. */
@@ -32,8 +87,8 @@ export interface Line {
   label: string;
   /** The knob's value alone. */
   value: string;
-  /** Position along the horizontal axis, median and the band that holds nine runs of ten; null where no run has a value. */
-  dots: { x: number; summary: Summary | null; expected: Expected | null }[];
+  /** In the order of the axis. `losses` says how many runs did not finish, or is empty. */
+  dots: { x: number; median: number | null; summary: Summary | null; expected: Expected | null; losses: string }[];
 }
 
 /** A plot in numbers and words. */
@@ -43,6 +98,9 @@ export interface Picture {
   y: string;
   /** Whether the lines can differ by orders of magnitude. */
   isWide?: boolean;
+  isShare?: boolean;
+  /** The name of the dashed lines. */
+  theory?: string;
 }
 
 /** A ready-made sweep: few enough runs to wait for. */
@@ -53,22 +111,15 @@ export interface Plan {
   nodes: string;
   /** Seeds per point, from that of the run on. */
   runs: number;
-  until?: string;
-  /** Names of metrics; the first is drawn first. */
-  measures: string[];
+  /** Its first measure is drawn, unless `measure` names another. */
+  scope: Scope;
+  measure?: string;
 }
 
-/** A sweep that another part asks for, with the current run's commands and with measures of its own. */
-export interface Preset {
+/** A sweep that another part asks for, with the commands of a run. */
+export interface Handover {
+  run: Setup;
   plan: Plan;
-  commands: string[];
-  /** Replace the catalog's metrics, in the order of the scope's measures. */
-  metrics: Metric[];
-  scope: Scope;
-  /** A setting to vary that is none of the protocol's knobs. */
-  extraKnob?: Knob;
-  /** Returns a setup with these settings changed, and its commands adapted. */
-  vary(setup: Setup, settings: [name: string, value: string][]): Promise<Setup>;
 }
 
 /** Shares of nodes over time, in rounds. */

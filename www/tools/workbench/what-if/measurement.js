@@ -2,7 +2,7 @@
 import { roundOf } from '../../../engine/rounds.js';
 import { usesRounds } from '../../../session/setup.js';
 
-/** @import { Comparison, Question, Sample, Setup } from '../../../engine/types.js' */
+/** @import { Comparison, Measured, Question, Sample, Setup } from '../../../engine/types.js' */
 
 /** Seeds are added this many at a time, as far as the engine's budget allows. */
 const SEEDS = 20;
@@ -32,15 +32,26 @@ function batchesOf(samples, seeds) {
 }
 
 /**
- * Rounds up a median that lies between two rounds. If that hides a difference, the means show it.
+ * Returns a time in whole rounds.
+ * @param {Measured} result In seconds.
+ * @param {number} length Of a round, in microseconds.
+ */
+export const countedInRounds = (result, length) =>
+  result.value ? { ...result, value: roundOf(Math.round(result.value * 1e6), length) } : result;
+
+/**
+ * Rounds up a median that lies between two rounds.
+ * @param {Measured} median
+ */
+export const wholeMedian = (median) => ({ ...median, value: median.value && Math.ceil(median.value) });
+
+/**
+ * Rounds up both medians. If that hides a difference, the means show it.
  * @param {Comparison} comparison
  * @returns {Comparison}
  */
 function withWholeMedians(comparison) {
-  const [before, after] = [comparison.before, comparison.after].map((median) => ({
-    ...median,
-    value: median.value && Math.ceil(median.value),
-  }));
+  const [before, after] = [comparison.before, comparison.after].map(wholeMedian);
   const isHidden = comparison.basis === 'median' && before.value === after.value;
   return { ...comparison, before, after, basis: isHidden ? 'mean' : comparison.basis };
 }
@@ -142,9 +153,8 @@ export class Measurement {
     const samples = this.#sides[side]?.samples.slice(0, this.seeds) ?? [];
     if (!this.inRounds) return samples;
     const { index, length } = this.inRounds;
-    /** @type {(result: Sample['results'][number], i: number) => typeof result} */
-    const convert = (result, i) =>
-      i === index && result.value ? { ...result, value: roundOf(Math.round(result.value * 1e6), length) } : result;
+    /** @type {(result: Measured, i: number) => Measured} */
+    const convert = (result, i) => (i === index ? countedInRounds(result, length) : result);
     return samples.map((sample) => ({ ...sample, results: sample.results.map(convert) }));
   }
 

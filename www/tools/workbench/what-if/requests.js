@@ -48,12 +48,6 @@ const changeRequests = (glue) => ({
   /** @type {Glue['accept_offer']} */
   acceptOffer: (before, after, name, now) => glue().accept_offer(before, after, name, now),
 
-  /**
-   * @param {Setup} setup
-   * @param {[name: string, value: string][]} settings
-   */
-  withSettings: (setup, settings) => settings.reduce((last, one) => glue().with_setting(last, ...one), setup),
-
   /** @param {Setup} setup */
   withValidCommands: (setup) => glue().with_commands(setup, setup, ''),
 
@@ -80,22 +74,6 @@ const measureRequests = (glue) => ({
 
   /** @type {Glue['measure']} */
   measure: (setup, scope, first, count) => glue().measure(setup, scope, first, count),
-
-  /**
-   * Returns results in the form of the lab's trials: a row for each seed, which ends in 1 if an outcome did not come.
-   * @param {Parameters<Glue['measure']>} args
-   */
-  measuredRows(...args) {
-    const rowOf = (/** @type {Sample} */ { results }) => [
-      ...results.map(({ value }) => value ?? NaN),
-      Number(results.some(({ kind }) => kind !== 'value')),
-    ];
-    return Float64Array.from(
-      glue()
-        .measure(...args)
-        .flatMap(rowOf),
-    );
-  },
 
   /**
    * Returns the values with which all commands apply, and a scope that waits long enough for each of them. Its window

@@ -1,0 +1,83 @@
+// The Lab measures the experiment that it names, with the stage's settings and What if's measures.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { OPENING } from '../../../www/session/opening.js';
+import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
+import { answer, EXPERIMENTS, glue, plan, pool, questionsFor, runAfter, signal } from '../what-if/lab.js';
+
+const EXERCISE = ['1s inject 1 pizza', '12s kill 3', '13s inject 1 sushi', '30s restart 3', '35s anti-entropy on'];
+
+test('the opening’s Lab shows 6, 12 and 18 rounds, also after the whole exercise', async () => {
+  const { size } = await questionsFor(OPENING);
+  assert.deepEqual((await questionsFor({ ...OPENING, commands: EXERCISE })).size, size);
+  const { result, reading, medians, headline, experiment } = await answer({ ...size, values: '1, 2' });
+  // log2 n + ln n + 1.18 (Doerr and Künnemann 2014) is 6.8, 12.4 and 18.1.
+  assert.deepEqual([medians[0], medians[2], medians[4]], [6, 12, 18]);
+  assert.equal(
+    headline,
+    'At fanout 1, reaching every node takes 6 rounds with 10 nodes, and 18 rounds with 1,000 nodes.',
+  );
+  assert.equal(experiment, 'Rumor mongering, nodes stop after 8–13 sends, synchronous rounds. One update at node 1.');
+  const { points, dropsStopRule } = await result.withTheory(pool, signal, reading);
+  assert.ok(dropsStopRule && Math.abs(points[4].expected.value - 18.05) < 0.1);
+});
+
+test('a point where most runs did not finish has no median, and says so', async () => {
+  const { size } = await questionsFor(OPENING);
+  const setup = { ...size.setup, knobs: { k: '7', clock: 'timers' } };
+  const { medians, headline, method } = await answer({ ...size, setup, knob: '', values: '' });
+  assert.equal(medians[2], null);
+  assert.match(headline, /but with 1,000 nodes, 13 of 20 runs did not reach every node\.$/);
+  assert.match(method, /With 1,000 nodes, 13 of 20 did not finish\./);
+});
+
+test('a slow network takes longer, although the stage counts rounds', async () => {
+  const { medians, reading } = await answer((await questionsFor(runAfter({ nodes: '50' }))).latency);
+  assert.equal(reading.asked.unit, 'seconds');
+  assert.ok(medians[3] > 1.3 * medians[0], `${medians}`);
+});
+
+test('a ready question has the settings that commands have set, but none of the commands', async () => {
+  const { size } = await questionsFor(runAfter({ nodes: '50' }, ['1s set loss 30%', '2s kill 4']));
+  const { points } = await plan(size);
+  assert.ok(points.every(({ cell: { setup } }) => setup.knobs.loss === '30%' && setup.commands.length === 1));
+});
+
+test('a failure detector is asked about one crash', async () => {
+  const { crash } = await questionsFor(EXPERIMENTS.crash);
+  const { headline, experiment } = await answer({ ...crash, runs: '3' });
+  assert.match(headline, /^Detecting the failure takes [\d.]+ s with 10 nodes, and [\d.]+ s with 100 nodes\.$/);
+  assert.equal(experiment, 'SWIM (memberlist). One random node crashes at 10 s.');
+});
+
+test('every ready question of every protocol is valid, and takes the measure that it names', async () => {
+  for (const { name } of glue.catalog().protocols.filter(({ name }) => name !== 'program')) {
+    for (const [id, question] of Object.entries(await questionsFor(runAfter({ protocol: name, nodes: '12' })))) {
+      assert.equal((await plan(question)).shown, question.measure, `${name} ${id}`);
+    }
+  }
+});
+
+for (const [name, run] of Object.entries(EXPERIMENTS)) {
+  test(`“This run” has What if’s samples at the stage’s size: ${name}`, async () => {
+    const question = (await questionsFor(run)).run;
+    assert.ok(question.nodes.split(', ').includes(String(run.nodes)));
+    const { result, experiment } = await answer({ ...question, nodes: String(run.nodes), runs: '2' });
+    const { offer } = glue.question(run, run, 'nodes');
+    assert.equal(Boolean(offer), name === 'cut' || name === 'join');
+    assert.equal(experiment.includes('The Lab added the crash'), Boolean(offer));
+
+    const whatIf = new Measurement(offer ? glue.accept_offer(run, run, 'nodes').after : run, null);
+    const twoSeeds = { ...pool, ask: (...request) => (request[1] === 'seedCount' ? 2 : pool.ask(...request)) };
+    await whatIf.run('nodes', { pool: twoSeeds, cache: new SampleCache(), signal });
+    whatIf.inRounds = null;
+    for (const [index, id] of whatIf.question.scope.measures.entries()) {
+      const own = result.points[0].samples.map(({ results }) => results[result.scope.measures.indexOf(id)]);
+      assert.deepEqual(
+        own,
+        whatIf.after.map(({ results }) => results[index]),
+        id,
+      );
+    }
+  });
+}

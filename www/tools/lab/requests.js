@@ -1,0 +1,89 @@
+/** The worker's side of the Lab. The engine builds the cells, chooses the measures and takes the medians. */
+import { valuesIn } from './values.js';
+
+/** @import { Asked, Glue, Measured, Setup } from '../../engine/types.js' */
+/** @import { Question, Statistics } from './types.js' */
+
+/**
+ * Measures that a chart can use where What if has chosen another. A rumor that dies out has a last delivery too, so
+ * only the time to reach everyone shows which runs did not finish.
+ * @type {Partial<Record<Asked['id'], Pick<Asked, 'id' | 'unit'>>>}
+ */
+const COMPANIONS = {
+  'last-delivery': { id: 'spread-time', unit: 'seconds' },
+  'believed-dead': { id: 'false-alarms', unit: 'per-minute' },
+};
+
+/** @param {() => Glue} glue */
+export const labRequests = (glue) => ({
+  /**
+   * Returns a sweep's cells, the measures that suit its commands, and how long to take them. Refuses invalid cells.
+   * @param {Question} question
+   */
+  planSweep(question) {
+    const { setup, knob, until } = question;
+    const cells = cellsOf(glue(), question);
+    // No seeds are run, so this only checks the cell and the stop condition.
+    for (const cell of cells) glue().trials(cell.setup, until, 0, 0);
+    const ask = (/** @type {Setup} */ last, /** @type {string} */ name) => glue().question(cells[0].setup, last, name);
+    const questions = cells.map((cell) => ask(cell.setup, knob || 'nodes'));
+    const last = cells[cells.length - 1].setup;
+    return {
+      cells,
+      offered: offeredBy([...questions[cells.length - 1].measures, ...ask(last, 'nodes').measures]),
+      window: Math.max(...questions.map(({ scope }) => scope.window)),
+      horizon: Math.max(...questions.map(({ scope }) => scope.horizon)),
+      scenario: glue().scenario_text({ ...setup, topology: '', knobs: {}, program: '' }),
+    };
+  },
+
+  /**
+   * Returns the statistics of each list of results. The median is What if's, which counts the unfinished runs.
+   * @param {Measured[][]} columns
+   * @returns {Statistics[]}
+   */
+  pointStatistics: (columns) =>
+    columns.map((results) => ({
+      median: results.length > 0 ? glue().compare(results, results).after : null,
+      summary: glue().summary(Float64Array.from(results, ({ value }) => value ?? NaN)),
+    })),
+
+  /**
+   * Returns a run with the action that What if would offer for it, if it lacks one to measure, and What if's measures.
+   * @param {Setup} setup
+   */
+  measurableRun(setup) {
+    const { offer } = glue().question(setup, setup, 'nodes');
+    const run = offer ? glue().accept_offer(setup, setup, 'nodes').after : setup;
+    const { measures, scope } = glue().question(run, run, 'nodes');
+    return { setup: run, added: offer?.id, scope, measures: offeredBy(measures).map(({ id }) => id) };
+  },
+});
+
+/**
+ * Returns a setup for each size and value. As on the command line, a knob with a single value is a fixed setting, which
+ * commands may still change.
+ * @param {Glue} glue
+ * @param {Question} question
+ * @returns {import('../../engine/types.js').Cell[]}
+ */
+function cellsOf(glue, { setup, knob, values, nodes }) {
+  const sizes = { name: 'nodes', values: valuesIn(nodes).join(',') };
+  if (!knob) return glue.experiment(setup, [sizes]);
+  const { [knob]: _, ...others } = setup.knobs;
+  const list = valuesIn(values);
+  if (list.length > 1)
+    return glue.experiment({ ...setup, knobs: others }, [sizes, { name: knob, values: list.join(',') }]);
+  const fixed = knob === 'topology' ? { topology: list[0] } : { knobs: { ...others, [knob]: list[0] } };
+  const cells = glue.experiment({ ...setup, ...fixed }, [sizes]);
+  return cells.map((cell) => ({ ...cell, chosen: [...cell.chosen, [knob, list[0]]] }));
+}
+
+/**
+ * Returns each measure once, after its companion.
+ * @param {Asked[]} measures
+ */
+function offeredBy(measures) {
+  const all = measures.flatMap((asked) => [{ ...asked, ...COMPANIONS[asked.id] }, asked]);
+  return all.filter(({ id }, index) => all.findIndex((other) => other.id === id) === index);
+}

@@ -1,0 +1,248 @@
+/** A sweep's question with its runs. All that the Lab shows, saves or copies comes from here, never from the form. */
+import { durationUs } from '../../engine/pace.js';
+import { usesRounds } from '../../session/setup.js';
+import { countedInRounds, SPREAD_TIMES, wholeMedian } from '../workbench/what-if/measurement.js';
+import { METRIC_PREFIX } from './question.js';
+import { column, sweepCsv } from './results.js';
+import { sweep } from './sweep.js';
+import { valuesIn } from './values.js';
+
+/** @import { Lease, Pool } from '../../engine/pool.js' */
+/** @import { Expected, Knob, Measured, Metric, Protocol, Setup } from '../../engine/types.js' */
+/** @import { Point, Question, Reading } from './types.js' */
+
+/** The theory of this metric also holds for the time that one update takes to reach everyone. */
+const CONVERGENCE = 'rounds_to_all';
+
+export class Result {
+  /** @type {'running' | 'done' | 'canceled'} */
+  state = 'running';
+  question;
+  protocol;
+  /** What if's measures that suit the commands, whether or not they were taken. */
+  offered;
+  /** The commands, with the size that they were written for. */
+  scenario;
+  /**
+   * The measures that are taken. Null if the sweep takes the catalog's metrics instead.
+   * @type {import('../../engine/types.js').Scope | null}
+   */
+  scope = null;
+  /** The id of the measure or metric to show. */
+  shown;
+  /** @type {Point[]} */
+  points;
+  #metrics;
+
+  /**
+   * Rejects with the engine's refusal if the question is invalid.
+   * @param {Lease} worker
+   * @param {Question} question
+   * @param {{ protocol: Protocol, metrics: Metric[] }} catalog
+   */
+  static async plan(worker, question, catalog) {
+    return new Result(question, await worker.ask('planSweep', question), catalog);
+  }
+
+  /**
+   * @param {Question} question
+   * @param {ReturnType<import('../../engine/types.js').WorkerApi['planSweep']>} plan
+   * @param {{ protocol: Protocol, metrics: Metric[] }} catalog
+   */
+  constructor(question, { cells, offered, window, horizon, scenario }, { protocol, metrics }) {
+    this.question = question;
+    this.protocol = protocol;
+    this.offered = offered;
+    this.scenario = scenario;
+    this.points = cells.map((cell) => ({ cell, rows: [], samples: [], runs: 0 }));
+    this.#metrics = metrics;
+    this.shown = question.measure;
+    if (question.measure.startsWith(METRIC_PREFIX)) return;
+    // Edited commands may no longer suit the chosen measure.
+    const wanted = question.measures ?? [question.measure];
+    const suited = wanted.flatMap((id) => offered.find((asked) => asked.id === id)?.id ?? []);
+    this.scope = {
+      measures: suited.length > 0 ? suited : [offered[0].id],
+      window: question.window ?? window,
+      horizon: question.horizon ? Math.round(durationUs(question.horizon)) : horizon,
+    };
+    if (!this.has(this.shown)) [this.shown] = this.scope.measures;
+  }
+
+  get runsDone() {
+    return this.points.reduce((sum, { runs }) => sum + runs, 0);
+  }
+
+  get runsWanted() {
+    return this.points.length * Number(this.question.runs);
+  }
+
+  /** How many runs have reached a limit of the simulator. */
+  get limitedRuns() {
+    const isLimited = this.scope
+      ? this.points.flatMap(({ samples }) => samples.map(({ limits }) => limits.length > 0))
+      : this.points.flatMap((point) =>
+          this.#resultsOf(point, `${METRIC_PREFIX}limits_reached`).map(({ value }) => value),
+        );
+    return isLimited.filter(Boolean).length;
+  }
+
+  /**
+   * The ids of all that is taken, in the order of the CSV.
+   * @returns {string[]}
+   */
+  get #ids() {
+    return this.scope?.measures ?? this.#metrics.map(({ name }) => METRIC_PREFIX + name);
+  }
+
+  /** @param {string} id */
+  has(id) {
+    return this.#ids.includes(id);
+  }
+
+  /**
+   * Returns a setting's value in a cell.
+   * @param {Setup} setup
+   * @param {string} name
+   */
+  valueIn({ knobs }, name) {
+    return knobs[name] ?? this.protocol.knobs.find((knob) => knob.name === name)?.default ?? '';
+  }
+
+  /**
+   * Rejects when `signal` aborts, and keeps the runs so far.
+   * @param {Pool} pool
+   * @param {AbortSignal} signal
+   * @param {() => void} onProgress
+   */
+  async run(pool, signal, onProgress) {
+    const { setup, runs, until } = this.question;
+    const plan = { first: Number(setup.seed), runs: Number(runs), workers: pool.sizeBesideStage, signal };
+    const setups = this.points.map(({ cell }) => cell.setup);
+    await sweep(pool, setups, { ...plan, until: this.scope ?? until }, (cell, batch, count) => {
+      const point = this.points[cell];
+      if (Array.isArray(batch)) point.samples.push(...batch);
+      else point.rows.push(batch);
+      point.runs += count;
+      onProgress();
+    });
+    this.state = 'done';
+  }
+
+  /**
+   * Returns one measure or metric of a point's runs, in the engine's units.
+   * @param {Point} point
+   * @param {string} id
+   * @returns {Measured[]}
+   */
+  #resultsOf(point, id) {
+    const index = this.#ids.indexOf(id);
+    if (this.scope) return point.samples.map(({ results }) => results[index]);
+    // Of the metrics, only this one lacks a value just because a run did not finish.
+    const missing = id === METRIC_PREFIX + CONVERGENCE ? 'not-within' : 'none';
+    return Array.from(column(point, index, this.#metrics.length + 1), (value) => {
+      const result = Number.isNaN(value) ? { kind: missing, value: null } : { kind: 'value', value };
+      return /** @type {Measured} */ ({ ...result, reason: null, from: 0, at: 0 });
+    });
+  }
+
+  /** The length of a round in microseconds, if all points have the same synchronous rounds. */
+  get #round() {
+    const lengthIn = (/** @type {Setup} */ setup) =>
+      usesRounds({ clock: this.valueIn(setup, 'clock') }) ? Math.round(durationUs(this.valueIn(setup, 'interval'))) : 0;
+    const lengths = new Set(this.points.map(({ cell }) => lengthIn(cell.setup)));
+    return lengths.size === 1 ? [...lengths][0] : 0;
+  }
+
+  /**
+   * Returns the statistics of the shown measure, for the runs so far.
+   * @param {Lease} worker
+   * @returns {Promise<Reading>}
+   */
+  async read(worker) {
+    const { shown: id, points, state, runsDone } = this;
+    const round = SPREAD_TIMES.includes(id) ? this.#round : 0;
+    const convert = (/** @type {Measured} */ result) => (round ? countedInRounds(result, round) : result);
+    const columns = points.map((point) => this.#resultsOf(point, id).map(convert));
+    const width = this.#metrics.length + 1;
+    const capped = points.map((point) => column(point, width - 1, width).filter(Boolean).length);
+    const statistics = await worker.ask('pointStatistics', columns);
+    const asked = this.offered.find((one) => one.id === id);
+    return {
+      result: this,
+      id,
+      state,
+      runsDone,
+      asked: asked && { ...asked, unit: round ? 'rounds' : asked.unit },
+      metric: this.#metrics.find(({ name }) => METRIC_PREFIX + name === id),
+      points: statistics.map(({ median, summary }, i) => ({
+        cell: points[i].cell,
+        results: columns[i],
+        capped: capped[i],
+        median: median && round ? wholeMedian(median) : median,
+        summary,
+        expected: null,
+      })),
+    };
+  }
+
+  /**
+   * Returns a reading with what theory expects, and whether that is for nodes that never stop.
+   * @param {Pool} pool
+   * @param {AbortSignal} signal
+   * @param {Reading} reading
+   * @returns {Promise<Reading>}
+   */
+  async withTheory(pool, signal, reading) {
+    const { setup, knob, until } = this.question;
+    const isSpread = reading.id === 'spread-time' && reading.asked?.unit === 'rounds';
+    if (!reading.metric && !isSpread) return reading;
+    // No formula covers a stop rule, but the preset's lets nodes send for so long that it hardly slows the spread.
+    const isPreset = !['stop', 'k'].some((name) => name in setup.knobs || name === knob);
+    const dropsStopRule = isSpread && isPreset && this.points.some(({ cell }) => 'stop' in cell.setup.knobs);
+    /** @type {(cell: Setup) => Promise<Expected>} */
+    const ask = (cell) => {
+      const { stop: _, ...others } = cell.knobs;
+      const model = dropsStopRule ? { ...cell, knobs: others } : cell;
+      return pool.ask(signal, 'expected', model, isSpread ? '' : until, reading.metric?.name ?? CONVERGENCE);
+    };
+    const theory = await Promise.all(reading.points.map(({ cell }) => ask(cell.setup)));
+    // Theory for only some of the lines would look like a summary of all.
+    if (isSpread && theory.some(({ value }) => value !== null) && theory.some(({ value }) => value === null))
+      return reading;
+    // The leading terms would crowd a chart that is made for a slide.
+    const expected = isSpread ? theory.map((one) => ({ ...one, leading: null })) : theory;
+    return {
+      ...reading,
+      dropsStopRule,
+      points: reading.points.map((point, i) => ({ ...point, expected: expected[i] })),
+    };
+  }
+
+  /** @param {Lease} worker */
+  async csv(worker) {
+    const ids = this.#ids;
+    const valuesOf = (/** @type {Point} */ point, /** @type {string} */ id) =>
+      Float64Array.from(this.#resultsOf(point, id), ({ value }) => value ?? NaN);
+    const columns = this.points.map((point) => ids.map((id) => valuesOf(point, id)));
+    const summaries = await Promise.all(columns.map((ofPoint) => worker.ask('summaries', ofPoint)));
+    const names = ids.map((id) => ({ name: id.replace(METRIC_PREFIX, '') }));
+    return sweepCsv(this.#withColumns(), summaries, names);
+  }
+
+  /** Returns the cells with a column for each setting that varies, and then for each that is not at its default. */
+  #withColumns() {
+    const cells = this.points.map(({ cell }) => cell);
+    const varied = valuesIn(this.question.values).length > 1 ? this.question.knob : '';
+    const isSet = (/** @type {Knob} */ { name, default: usual }) =>
+      name !== varied && cells.some(({ setup }) => this.valueIn(setup, name) !== usual);
+    const others = this.protocol.knobs.filter(isSet).map(({ name }) => name);
+    return cells.map(({ setup, chosen }) => ({
+      setup,
+      chosen: [
+        ...chosen.filter(([name]) => name === 'nodes' || name === varied),
+        ...others.sort().map((name) => /** @type {[string, string]} */ ([name, this.valueIn(setup, name)])),
+      ],
+    }));
+  }
+}
