@@ -3,7 +3,7 @@ import { gestureHint } from '../../captions/gesture-hint.js';
 import { followHash } from '../../session/address.js';
 import { allows } from '../../session/allowed.js';
 import { openingAt } from '../../session/opening.js';
-import { el } from '../../ui/dom.js';
+import { byId, el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
@@ -66,12 +66,34 @@ function ways(app) {
     <p class="touch-hint">${gestureHint(app, 'more')}</p>`;
 }
 
-/** @type {import('../../app.js').Part} */
-export default (app) => {
-  const inject = app.gate.declared('inject');
+/** @param {App} app */
+function addHost(app) {
   const host = el('nav', { id: 'onward', className: 'onward', 'aria-label': words.landmarks.onward, hidden: true });
   app.region('foot').append(host);
   host.addEventListener('mousedown', keepFocus);
+  return host;
+}
+
+/**
+ * Returns a function that hides the opening's nodes while a lesson loads. The stage has the lesson's size by then, so
+ * they would jump just before they are replaced.
+ * @param {App} app
+ */
+function curtain(app) {
+  /** @type {App['setup'] | null} */
+  let opening = null;
+  return () => {
+    const isInLesson = app.session.isIn('lesson') || app.session.modes.has('lesson');
+    if (!isInLesson) opening = app.isOpening ? app.setup : null;
+    byId('stage').classList.toggle('leaving', isInLesson && app.setup === opening);
+  };
+}
+
+/** @type {import('../../app.js').Part} */
+export default (app) => {
+  const inject = app.gate.declared('inject');
+  const host = addHost(app);
+  const drawCurtain = curtain(app);
   /** In this run: not yet, when it was repaired (endless once time stands still), or already gone on from there. @type {number | 'not yet' | 'done'} */
   let repaired = 'not yet';
   /** The simulated time of the repair. */
@@ -80,6 +102,7 @@ export default (app) => {
   const isAtEnd = () => typeof repaired === 'number';
   /** The exercise keeps the offers' room from its first screen on, so that the nodes do not move when they appear. */
   const draw = () => {
+    drawCurtain();
     // The offers outlast Play, but not a rewind to before the repair.
     const isOffered = isAtEnd() || (repaired === 'done' && Boolean(finalRepair(app)));
     host.hidden = !app.isOpening || (!isOffered && app.run.shown.nodes !== Number(app.setup.nodes));
