@@ -94,7 +94,7 @@ export class Top {
     this.#app.goHome();
     // These come second, so that the run was saved with What if open, and Back returns to both.
     this.#app.press('closeWorkbench');
-    this.#app.press('closeWhatIf');
+    if (this.#app.session.modes.has('what-if')) this.#app.press('closeWhatIf');
   };
 }
 

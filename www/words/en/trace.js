@@ -155,6 +155,6 @@ export const why = {
 };
 
 export const traceActions = {
-  why: ['Why does it believe this?', 'trace a belief of the selected node to its causes'],
+  why: ['Why?', 'trace a belief of the selected node to its causes'],
   drop: ['Drop this message', 'drop the selected message and see what happens without it'],
 };
