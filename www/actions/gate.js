@@ -31,7 +31,7 @@ import { TIME } from './time.js';
  * @property {boolean} [commands]  Whether it changes the cluster: then a link may leave it out. All in cluster.js do.
  * @property {ActionName} [allowedAs] The name under which `?only=` lists it, if not its own.
  * @property {boolean} [tool]  It has no key, and stands in the list of all actions.
- * @property {Place | ((app: App) => Place | undefined)} [place]  Where its button stands (`wide` = in the top line where there is room, else under More); without one it is listed under All actions.
+ * @property {Place | ((app: App) => Place | undefined)} [place]  Where its button stands (`wide` = in the top line where there is room, else under More); without one it is listed in the workbench's Actions tab.
  */
 
 /** @typedef {'deck' | 'top' | 'wide' | 'more'} Place */

@@ -92,7 +92,7 @@ export class Top {
     event.preventDefault();
     this.#app.notice.clear();
     this.#app.goHome();
-    // These come second, so that the run was saved with What if open, and Back returns to both.
+    // These come after the run was saved, so that Back reopens What if.
     this.#app.press('closeWorkbench');
     if (this.#app.session.modes.has('what-if')) this.#app.press('closeWhatIf');
   };
@@ -103,7 +103,7 @@ export class Top {
  * @param {unknown[]} entries
  */
 const group = (id, entries) =>
-  html`<div role="group" aria-labelledby="more-${id}"><p id="more-${id}">${words.top.groups[id]}</p>${entries}</div>`;
+  entries.length === 0 ? nothing : html`<div role="group" aria-labelledby="more-${id}"><p id="more-${id}">${words.top.groups[id]}</p>${entries}</div>`;
 
 /** @param {MouseEvent} event */
 function closeMenu({ target, currentTarget }) {
