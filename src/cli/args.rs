@@ -5,6 +5,8 @@ use super::each::Shard;
 use super::find_failure::{self, FindFailure};
 use super::grade::Grade;
 use super::output::diagnostic;
+use super::preset::PresetArgs;
+use super::sweep_measures::MeasureArgs;
 use super::what_if::{self, WhatIf};
 use super::world::World;
 use super::{console, hints, shorthand, wildcards};
@@ -186,11 +188,12 @@ Examples:
   gossip-lab run swim -n 10 --at \"5s crash 3\"
   gossip-lab run --nodes 1000 --seed 7 --set fanout=3 --set loss=1%
   gossip-lab run --nodes 50 --at \"0s inject 1\" --at \"5s partition 1-25 | 26-50\" --at \"20s heal\" --until 60s
+  gossip-lab run --nodes 1000 --preset classroom
   gossip-lab run lesson.gossip --seed 8 --json
   gossip-lab run --nodes 1000 --set mode=push --series > series.csv";
 
 const SWEEP_EXAMPLES: &str = "\
-Without an inject command, node 1 writes an update at 0s.
+Without an inject command, node 1 writes an update at 0s, unless you pass --measure.
 
 Compare two failure detectors:
   gossip-lab sweep swim,heartbeat -n 20 --at \"5s crash 3\"
@@ -200,6 +203,9 @@ Reproduce Table 1 of Demers et al. 1987 (see residue, traffic, delay_needed and 
 
 Export convergence time by cluster size:
   gossip-lab sweep --nodes 10,100,1000,10000 --runs 100 --set fanout=1,3 --csv > time.csv
+
+Measure what the page's Lab plots, with the page's settings:
+  gossip-lab sweep --nodes 10,100,1000 --runs 20 --preset classroom --at \"0s inject 1\" --measure spread-time,missed
 
 Split a sweep across two machines, then combine the results:
   gossip-lab sweep --nodes 100000 --runs 1000 --shard 1/2 --each runs-1.csv
@@ -224,6 +230,8 @@ pub struct Run {
     #[command(flatten)]
     pub world: World,
     #[command(flatten)]
+    pub preset: PresetArgs,
+    #[command(flatten)]
     pub plan: PlanArgs,
     /// Prints JSON
     #[arg(long)]
@@ -237,6 +245,8 @@ pub struct Run {
 pub struct Sweep {
     #[command(flatten)]
     pub world: World,
+    #[command(flatten)]
+    pub preset: PresetArgs,
     #[command(flatten)]
     pub plan: PlanArgs,
     /// Runs per combination, with consecutive seeds starting at --seed
@@ -256,6 +266,8 @@ pub struct Sweep {
     /// With --each, FILE gets one answer per run when the sweep is complete. `summarize` does not read that file.
     #[arg(long, conflicts_with_all = ["shard", "cores", "full", "brief"])]
     pub answers: bool,
+    #[command(flatten)]
+    pub measures: MeasureArgs,
     #[command(flatten)]
     pub form: Form,
 }

@@ -24,7 +24,7 @@ use std::io::Write;
 
 /// Runs `gossip-lab run`.
 pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), Failure> {
-    let setup = args.world.setup(registry)?;
+    let setup = args.preset.apply(registry, args.world.setup(registry)?)?;
     let plan = args.plan.plan(&setup, Digest::Whole);
     let horizon = horizon(registry, &setup, &args.plan)?;
     let (conclusion, error) = if setup.protocol == "program" {
@@ -153,12 +153,13 @@ fn in_words(
         }
     });
     format!(
-        "{}\nended at {}: {ending}\n\n{}{}{}\ndigest {}\n",
+        "{}\nended at {}: {ending}\n\n{}{}{}{}\ndigest {}\n",
         described.line(),
         outcome.at,
         table::columns([const { String::new() }; 4], rows, &[1]),
         if cannot_finish { CAP_FOOTNOTE } else { "" },
         answers,
+        super::preset::hint(registry, [setup]),
         digest(outcome.digest)
     )
 }

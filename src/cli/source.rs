@@ -9,6 +9,9 @@ use crate::sim::{legacy, scenario};
 use crate::topology::edge_list;
 use std::path::Path;
 
+/// The parts of a setup that `--set` does not change.
+pub const OWN_FLAGS: [&str; 4] = ["protocol", "nodes", "topology", "seed"];
+
 pub struct Source {
     pub setup: Setup,
     /// The scenario file's text. Empty if there is no scenario file.
@@ -44,12 +47,10 @@ impl Source {
     fn with_flag(&self, problem: Problem, setup: &Setup) -> Problem {
         let name = problem.field.as_str();
         match setup.knobs.get(name) {
-            Some(value) if self.text.is_empty() && ["protocol", "nodes", "topology", "seed"].contains(&name) => {
-                Problem::new(
-                    name,
-                    format!("This has its own flag. Write --{name} {value} instead of --set {name}={value}."),
-                )
-            }
+            Some(value) if self.text.is_empty() && OWN_FLAGS.contains(&name) => Problem::new(
+                name,
+                format!("This has its own flag. Write --{name} {value} instead of --set {name}={value}."),
+            ),
             _ => problem,
         }
     }

@@ -7,7 +7,8 @@ use super::each::{self, MAX_RUNS, Outcomes, RunsFile, SeedResult, Shard};
 use super::output::{note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{self, ByName, Described, delays_in, digest};
-use super::{comparison, hints, limits, progress, table, world};
+use super::source::OWN_FLAGS;
+use super::{comparison, hints, limits, preset, progress, table, world};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::lab::grid::{self, Axis, Cell};
@@ -34,23 +35,25 @@ const MAX_GRID_BYTES: u64 = 256 << 20;
 
 /// Runs `gossip-lab sweep`.
 pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<(), Failure> {
-    let (source, axes) = (args.world.base(registry)?, args.world.axes());
-    let base = &source.setup;
+    let has_measures = !args.measures.measure.is_empty();
+    let source = if has_measures { args.world.as_given(registry)? } else { args.world.base(registry)? };
+    let (base, axes) = (&source.setup, args.world.axes());
     let shard = args.shard.unwrap_or(Shard::WHOLE);
     let variants = args.world.variants(base);
     check_size(base, variants.len() as u64, &axes, args.runs, shard)?;
-    let mut cells = Vec::new();
-    for variant in &variants {
-        for Cell { mut setup, chosen } in grid::cells(&variant.setup, &axes) {
-            if let Err(mut problems) = source.check(registry, &setup) {
-                if variants.iter().any(|other| other.setup.protocol != setup.protocol) {
-                    problems.iter_mut().for_each(|problem| problem.field += &format!(" in {}", setup.protocol));
-                }
-                return Err(problems.into());
+    let mut cells = if has_measures || args.preset.is_classroom() {
+        experiment(registry, base, args)?
+    } else {
+        variants.iter().flat_map(|variant| cells_of(variant, &axes)).collect()
+    };
+    for Cell { setup, .. } in &mut cells {
+        if let Err(mut problems) = source.check(registry, setup) {
+            if variants.iter().any(|other| other.setup.protocol != setup.protocol) {
+                problems.iter_mut().for_each(|problem| problem.field += &format!(" in {}", setup.protocol));
             }
-            world::resolve_aliases(registry, &mut setup);
-            cells.push(Cell { setup, chosen: [variant.chosen.clone(), chosen].concat() });
+            return Err(problems.into());
         }
+        world::resolve_aliases(registry, setup);
     }
     hints::note_whole_shares(registry, cells.iter().map(|cell| &cell.setup));
     super::source::warn_about_ignored_loss(cells.iter().map(|cell| &cell.setup));
@@ -60,6 +63,9 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     let plan = args.plan.plan(base, Digest::Counters);
     if args.answers {
         return super::sweep_answers::print(registry, &cells, &seeds, args, out);
+    }
+    if has_measures {
+        return super::sweep_measures::print(registry, &cells, &seeds, args, out);
     }
     let create = |path| {
         args.world.refuse_overwriting(path)?;
@@ -75,6 +81,52 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
         print_statistics(registry, &cells, &outcomes, &crashes, plan.until, &args.form, out)?;
     }
     crashes.report(&cells)
+}
+
+/// Returns the combinations of one protocol and topology, which all have the commands as written.
+fn cells_of(variant: &Cell, axes: &[Axis]) -> Vec<Cell> {
+    let mut cells = grid::cells(&variant.setup, axes);
+    for cell in &mut cells {
+        cell.chosen.splice(..0, variant.chosen.iter().cloned());
+    }
+    cells
+}
+
+/// Returns the combinations as the page's Lab builds them, with the commands adapted to each size.
+fn experiment(registry: &Registry, base: &Setup, args: &Sweep) -> Result<Vec<Cell>, Failure> {
+    let has_measures = !args.measures.measure.is_empty();
+    let mut base = base.clone();
+    let sizes = args.world.size_axis();
+    if let Some(sizes) = sizes.as_ref().filter(|_| !args.world.has_scenario()) {
+        base.nodes = sizes.values[0].clone();
+    }
+    // The Lab varies the size slowest, and other sweeps the topology.
+    let shapes = args.world.topology_axis();
+    let mut axes: Vec<_> = if has_measures { [sizes, shapes] } else { [shapes, sizes] }.into_iter().flatten().collect();
+    let mut columns: Vec<_> = axes.iter().map(|axis| axis.name.clone()).collect();
+    let mut fixed = Vec::new();
+    for axis in args.world.setting_axes() {
+        columns.push(axis.name.clone());
+        // An axis would drop the commands that change its setting. A name with its own flag is left for the check.
+        if axis.values.len() == 1 || OWN_FLAGS.contains(&axis.name.as_str()) {
+            fixed.push((axis.name, axis.values.join(",")));
+        } else {
+            axes.push(axis);
+        }
+    }
+    base.knobs.extend(fixed.iter().cloned());
+
+    let mut cells = Vec::new();
+    for setup in args.world.protocol_variants(&base) {
+        let build = if args.preset.is_classroom() { Registry::experiment } else { Registry::vary };
+        cells.extend(build(registry, &setup, &axes)?);
+    }
+    // The table of metrics has a column for every --set, and the Lab's table only for those that vary.
+    for cell in cells.iter_mut().filter(|_| !has_measures) {
+        cell.chosen.extend(fixed.iter().cloned());
+        cell.chosen.sort_by_key(|(name, _)| columns.iter().position(|column| column == name));
+    }
+    Ok(cells)
 }
 
 /// Refuses an oversized sweep before its grid is built.
@@ -130,8 +182,14 @@ pub fn print_statistics(
         (true, _, [only]) => write_json(only, out),
         (true, ..) => write_json(&reports, out),
         (_, true, _) => write_csv(&reports, out),
-        _ if is_brief => Ok(out.write_all(comparison::text(registry, cells, outcomes, crashes).as_bytes())?),
-        _ => Ok(out.write_all(in_words(registry, &reports).as_bytes())?),
+        _ => {
+            let text = if is_brief {
+                comparison::text(registry, cells, outcomes, crashes)
+            } else {
+                in_words(registry, &reports)
+            };
+            Ok(write!(out, "{text}{}", preset::hint(registry, cells.iter().map(|cell| &cell.setup)))?)
+        }
     }
 }
 
@@ -258,7 +316,7 @@ pub fn outcomes(
     Ok((queues.into_iter().map(Queue::into_sorted).collect(), crashes.into_inner().expect("a run does not panic")))
 }
 
-fn all_cores() -> usize {
+pub fn all_cores() -> usize {
     thread::available_parallelism().map_or(1, NonZeroUsize::get)
 }
 
@@ -349,9 +407,9 @@ impl<'a> Report<'a> {
 }
 
 /// The column headings of the statistics table.
-const HEADING: [&str; 10] = ["", "unit", "count", "mean", "sd", "p5", "p50", "p95", "min", "max"];
+pub const HEADING: [&str; 10] = ["", "unit", "count", "mean", "sd", "p5", "p50", "p95", "min", "max"];
 
-fn statistics(summary: Option<&Summary>) -> [Option<f64>; 7] {
+pub fn statistics(summary: Option<&Summary>) -> [Option<f64>; 7] {
     let Some(&Summary { mean, sd, p5, p50, p95, min, max, .. }) = summary else { return [None; 7] };
     [Some(mean), sd, Some(p5), Some(p50), Some(p95), Some(min), Some(max)]
 }

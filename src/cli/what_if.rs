@@ -3,6 +3,7 @@
 use super::Failure;
 use super::console::{self, ProgramError};
 use super::output::{diagnostic, note, write_json};
+use super::preset::{self, PresetArgs};
 use super::report::{Described, counted};
 use super::world::World;
 use super::{hints, progress, reasons, shorthand, table};
@@ -33,6 +34,8 @@ Examples:
 pub struct WhatIf {
     #[command(flatten)]
     pub world: World,
+    #[command(flatten)]
+    preset: PresetArgs,
     /// The change to measure: a setting, nodes, topology or protocol, with its new value
     #[arg(long, value_name = "NAME=VALUE", value_parser = super::args::parse_pair)]
     change: (String, String),
@@ -109,21 +112,37 @@ pub fn what_if(registry: &Registry, args: &WhatIf, out: &mut impl Write) -> Resu
     if args.json {
         write_json(&report, out)?;
     } else if report.error.is_none() {
-        out.write_all(in_words(&report).as_bytes())?;
+        let hint = if args.preset.is_classroom() { String::new() } else { preset::hint(registry, [&before, &after]) };
+        write!(out, "{}{hint}", in_words(&report))?;
     }
     let Some(Crash { side, seed, error }) = report.error else { return Ok(()) };
     diagnostic(format!("error: {side} the change, with seed {seed}, {error}"));
     Err(Failure::Failed)
 }
 
-/// Repeats a program's runs as far as they were measured, and returns the first crash.
+/// Returns the first crash of a program on either side.
 fn find_crash(registry: &Registry, sides: [(&'static str, &Setup, &Side<'_>); 2]) -> Result<Option<Crash>, Failure> {
-    for (side, setup, runs) in sides.into_iter().filter(|(_, setup, _)| setup.protocol == "program") {
-        for Sample { seed, results, .. } in &runs.samples {
-            let end = Instant::from_micros(results.iter().map(|result| result.at).max().unwrap_or_default());
-            if let Some(error) = console::find_error(&registry.with_seed(setup, *seed)?, Until::Time(end))? {
-                return Ok(Some(Crash { side, seed: *seed, error }));
-            }
+    for (side, setup, runs) in sides {
+        if let Some((seed, error)) = first_crash(registry, setup, &runs.samples)? {
+            return Ok(Some(Crash { side, seed, error }));
+        }
+    }
+    Ok(None)
+}
+
+/// Repeats a program's runs as far as they were measured, and returns the first crash with its seed.
+pub fn first_crash(
+    registry: &Registry,
+    setup: &Setup,
+    samples: &[Sample],
+) -> Result<Option<(u32, ProgramError)>, Failure> {
+    if setup.protocol != "program" {
+        return Ok(None);
+    }
+    for Sample { seed, results, .. } in samples {
+        let end = Instant::from_micros(results.iter().map(|result| result.at).max().unwrap_or_default());
+        if let Some(error) = console::find_error(&registry.with_seed(setup, *seed)?, Until::Time(end))? {
+            return Ok(Some((*seed, error)));
         }
     }
     Ok(None)
@@ -136,7 +155,11 @@ fn both_runs(registry: &Registry, args: &WhatIf) -> Result<[Setup; 2], Failure> 
         "protocol" => shorthand::protocol(registry, value),
         _ => value.clone(),
     };
-    let setup = args.world.setup_as_given(registry)?;
+    let mut setup = args.world.setup_as_given(registry)?;
+    // Another protocol takes over the preset's network and clock, so that only the protocol differs.
+    if setting == "protocol" {
+        setup = args.preset.apply(registry, setup)?;
+    }
     let change = registry.change(&setup, setting, &value, &setup);
     if !change.problems.is_empty() {
         return Err(change.problems.into());
@@ -149,7 +172,14 @@ fn both_runs(registry: &Registry, args: &WhatIf) -> Result<[Setup; 2], Failure> 
     }
     let only_change = Setup { knobs: [(setting.clone(), value)].into(), commands: Vec::new(), ..setup };
     hints::note_whole_shares(registry, [&only_change]);
-    Ok([change.before, change.after])
+    let mut before = args.preset.apply(registry, change.before)?;
+    let after = args.preset.apply(registry, change.after)?;
+    // Another clock would change the results by itself, so both sides use that of the changed run, as on the page.
+    if args.preset.is_classroom() && setting != "clock" && setting != "protocol" {
+        before.knobs.remove("clock");
+        before.knobs.extend(after.knobs.get("clock").map(|clock| ("clock".into(), clock.clone())));
+    }
+    Ok([before, after])
 }
 
 /// Runs both setups with `runs` seeds, or else with as many as the test asks for and the page would run.
@@ -343,6 +373,6 @@ fn label(measure: Measure) -> String {
 }
 
 /// Returns the name that an enum's variant has in JSON.
-fn id(variant: impl Serialize) -> String {
+pub fn id(variant: impl Serialize) -> String {
     serde_json::json!(variant).as_str().unwrap_or_default().into()
 }

@@ -135,16 +135,21 @@ impl World {
         groups.map(|parts| canonical_name(parts.join(",").trim()).into()).collect()
     }
 
+    /// Returns `base` with each protocol of a sweep.
+    pub fn protocol_variants(&self, base: &Setup) -> Vec<Setup> {
+        if self.protocol.len() < 2 {
+            return vec![base.clone()];
+        }
+        let with_protocol = |protocol: &String| {
+            let program = if protocol == "program" { base.program.clone() } else { String::new() };
+            Setup { protocol: protocol.clone(), program, ..base.clone() }
+        };
+        self.protocol.iter().map(with_protocol).collect()
+    }
+
     /// Returns `base` with each protocol and topology of a sweep. The [axes](Self::axes) vary within each.
     pub fn variants(&self, base: &Setup) -> Vec<Cell> {
-        let mut setups = vec![base.clone()];
-        if self.protocol.len() > 1 {
-            let with_protocol = |protocol: &String| {
-                let program = if protocol == "program" { base.program.clone() } else { String::new() };
-                Setup { protocol: protocol.clone(), program, ..base.clone() }
-            };
-            setups = self.protocol.iter().map(with_protocol).collect();
-        }
+        let setups = self.protocol_variants(base);
         let topologies = self.topologies();
         if topologies.len() < 2 {
             return setups.into_iter().map(|setup| Cell { setup, chosen: Vec::new() }).collect();
@@ -158,8 +163,25 @@ impl World {
 
     /// Returns the axes of a sweep: `--nodes` and every `--set`, each with its list of values.
     pub fn axes(&self) -> Vec<Axis> {
-        let nodes = self.nodes.iter().map(|nodes| shorthand::axis("nodes", nodes));
-        nodes.chain(self.set.iter().map(|(knob, values)| shorthand::axis(knob, values))).collect()
+        self.size_axis().into_iter().chain(self.setting_axes()).collect()
+    }
+
+    pub fn size_axis(&self) -> Option<Axis> {
+        self.nodes.as_ref().map(|nodes| shorthand::axis("nodes", nodes))
+    }
+
+    pub fn setting_axes(&self) -> impl Iterator<Item = Axis> {
+        self.set.iter().map(|(knob, values)| shorthand::axis(knob, values))
+    }
+
+    /// Returns the topologies of a sweep, if it has several.
+    pub fn topology_axis(&self) -> Option<Axis> {
+        let values = self.topologies();
+        (values.len() > 1).then(|| Axis { name: "topology".into(), values })
+    }
+
+    pub fn has_scenario(&self) -> bool {
+        self.scenario.is_some()
     }
 
     /// Returns the base setup of a sweep, before its axes are applied.
@@ -179,7 +201,8 @@ impl World {
         }
     }
 
-    fn as_given(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
+    /// Like [`base`](Self::base), but adds no update.
+    pub fn as_given(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
         self.refuse_twice()?;
         self.axes().iter().try_for_each(shorthand::check_ranges).map_err(|problem| vec![problem])?;
         self.source(registry).map_err(|problem| vec![problem])

@@ -239,13 +239,18 @@ fn typical(latency: Latency) -> Duration {
 
 #[cfg(feature = "cli")]
 impl Model {
+    /// Returns the scope that What if would give these measures in this scenario.
+    pub(crate) fn scope(&self, measures: Vec<Measure>) -> Scope {
+        scope(measures, [self, self])
+    }
+
     /// Returns when to stop waiting for an outcome of this scenario: one horizon after its last command or restart.
     /// `cap` is the run's [time limit](crate::lab::Plan::cap).
     pub(crate) fn deadline(&self, cap: Option<Duration>) -> crate::time::Instant {
         // A rolling restart can take days, so follow it only as far as the run itself goes.
         let cap = cap.unwrap_or(interval(&self.settings) * crate::lab::CAP_ROUNDS);
         let last_restart = self.end_of_restarts().min(crate::time::Instant::ZERO + cap);
-        self.commanded().1.max(last_restart) + Duration::from_micros(scope(Vec::new(), [self, self]).horizon)
+        self.commanded().1.max(last_restart) + Duration::from_micros(self.scope(Vec::new()).horizon)
     }
 }
 
