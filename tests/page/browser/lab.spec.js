@@ -18,7 +18,7 @@ async function open(page, lines) {
   await (lines ? openRun(page, lines) : page.goto('index.html'));
   await expect(status(page)).toContainText(/\d/);
   await page.keyboard.press('q');
-  await expect(headline(page)).toContainText(/with 1,000.nodes/);
+  await expect(headline(page)).toContainText('reaching every node takes');
 }
 
 const cell = (text) => (text === '' || Number.isNaN(Number(text)) ? text : Number(text));
@@ -90,6 +90,8 @@ test('another run on stage replaces the result', async ({ page }) => {
   await page.keyboard.press('Escape');
   await page.locator('#title button').first().click();
   await page.getByRole('button', { name: /^SWIM/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(status(page)).toContainText('of 6 ');
   await page.keyboard.press('q');
   await expect(headline(page)).toContainText('Detecting the failure takes');
   await expect(lab(page)).not.toContainText(/Rumor|Fanout 1/);

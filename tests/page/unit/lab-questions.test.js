@@ -32,9 +32,23 @@ test('a point where most runs did not finish has no median, and says so', async 
 });
 
 test('a slow network takes longer, although the stage counts rounds', async () => {
-  const { medians, reading } = await answer((await questionsFor(runAfter({ nodes: '50' }))).latency);
-  assert.equal(reading.asked.unit, 'seconds');
-  assert.ok(medians[3] > 1.3 * medians[0], `${medians}`);
+  for (const run of [runAfter({ nodes: '50' }), runAfter({ nodes: '20' }, ['1s set latency 2s'])]) {
+    const { medians, reading } = await answer({ ...(await questionsFor(run)).latency, runs: '5' });
+    assert.equal(reading.asked.unit, 'seconds');
+    assert.ok(medians[3] > 1.3 * medians[0], `${medians}`);
+  }
+});
+
+test('the caption names the commands and settings that the points have run', async () => {
+  const commands = ['1s set loss 90%', '1.04s partition 1-10 | 11-20', '2s inject 1'];
+  const { run, size } = await questionsFor(runAfter({ nodes: '20' }, commands));
+  const captionOf = async (question) => (await answer({ ...question, runs: '1' })).experiment;
+  assert.match(
+    await captionOf({ ...run, knob: 'loss', values: '0%, 10%' }),
+    /Commands for 20 nodes, adapted to each size: partition 1-10 \| 11-20 at 1.04 s, inject 1 at 2 s\.$/,
+  );
+  assert.match(await captionOf({ ...size, nodes: '10, 20', knob: 'topology', values: 'line' }), /, a line, /);
+  assert.match(await captionOf({ ...size, nodes: '10, 20', values: '3' }), /, fanout 3, /);
 });
 
 test('a ready question has the settings that commands have set, but none of the commands', async () => {

@@ -1,6 +1,6 @@
 /** The questions that the Lab offers for the run on stage. Each has the stage's settings, and commands of its own. */
 import { shapeOf } from '../../engine/network.js';
-import { explicitSettingsOf } from '../../session/setup.js';
+import { explicitSettingsOf, usesRounds } from '../../session/setup.js';
 import { COURSE_SHAPES } from './question.js';
 import { valuesIn } from './values.js';
 
@@ -61,7 +61,10 @@ export async function readyQuestions(worker, stage) {
   const ready = plans.map(({ id, ...plan }) => {
     const nodes = shapeOf(base.topology) === 'lists' && plan.knob !== 'topology' ? String(base.nodes) : plan.nodes;
     const topology = plan.knob === 'topology' ? 'mesh' : base.topology;
-    const setup = { ...base, topology, nodes: valuesIn(nodes)[0], commands: action };
+    // Synchronous rounds ignore latency.
+    const { clock: _, ...withTimers } = base.knobs;
+    const knobs = plan.knob === 'latency' && usesRounds(base.knobs) ? withTimers : base.knobs;
+    const setup = { ...base, knobs, topology, nodes: valuesIn(nodes)[0], commands: action };
     const horizon = plan.knob === 'topology' || shapeOf(topology) !== 'mesh' ? LONG_HORIZON : '';
     return { id, question: { ...plan, setup, nodes, runs: RUNS, until: '', horizon } };
   });

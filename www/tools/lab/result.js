@@ -69,6 +69,11 @@ export class Result {
     if (!this.has(this.shown)) [this.shown] = this.scope.measures;
   }
 
+  /** The knob that has several values, or ''. */
+  get varied() {
+    return valuesIn(this.question.values).length > 1 ? this.question.knob : '';
+  }
+
   get runsDone() {
     return this.points.reduce((sum, { runs }) => sum + runs, 0);
   }
@@ -233,7 +238,7 @@ export class Result {
   /** Returns the cells with a column for each setting that varies, and then for each that is not at its default. */
   #withColumns() {
     const cells = this.points.map(({ cell }) => cell);
-    const varied = valuesIn(this.question.values).length > 1 ? this.question.knob : '';
+    const { varied } = this;
     const isSet = (/** @type {Knob} */ { name, default: usual }) =>
       name !== varied && cells.some(({ setup }) => this.valueIn(setup, name) !== usual);
     const others = this.protocol.knobs.filter(isSet).map(({ name }) => name);

@@ -171,9 +171,9 @@ function sharedSettings(result) {
     return values.length > 1 ? `${values[0]}–${values.at(-1)}` : values[0];
   };
   const names = new Set(setups.flatMap(({ knobs }) => Object.keys(knobs)));
-  names.delete(result.question.knob);
+  names.delete(result.varied);
   const phrases = [];
-  if (rangeOf('stop') === 'sends' && result.question.knob !== 'k') {
+  if (rangeOf('stop') === 'sends' && result.varied !== 'k') {
     phrases.push(words.lab.sends(rangeOf('k')));
     for (const name of ['stop', 'k']) names.delete(name);
   }
@@ -188,17 +188,25 @@ function sharedSettings(result) {
  * Returns the sentences that name the commands.
  * @param {Result} result
  */
-function commandsText({ question: { setup, added }, scope }) {
+function commandsText({ question: { setup, added }, scope, points }) {
   const say = words.lab.did;
-  const [only, ...rest] = setup.commands;
-  // The catalog's metrics add an update to a run that has none.
-  const implied = scope || setup.commands.some((text) => readAct(text).verb === 'inject') ? '' : say.impliedUpdate;
-  const addition = added ? say.added(words.lab.actions[added]) : '';
-  const timed = setup.commands.slice(0, MAX_LISTED_COMMANDS).map(readAct);
-  const listed = timed.map(({ at, text }) => say.at(text, `${decimal(at / 1e6, 1, 0)}\u00a0s`));
-  if (setup.commands.length > listed.length) listed.push(say.more(setup.commands.length - listed.length));
-  const ready = rest.length === 0 && { [ONE_UPDATE]: say.update, [ONE_CRASH]: say.crash }[only];
-  return [ready || (only ? say.commands(listed.join(', ')) : ''), addition, implied];
+  // A point adapts the commands to its size, and drops those that would override the varied setting.
+  const setups = points.map(({ cell }) => cell.setup);
+  const { commands, nodes } = setups.find((one) => Number(one.nodes) === Number(setup.nodes)) ?? setups[0];
+  const isAdapted = setups.some((one) => one.commands.join('\n') !== commands.join('\n'));
+  const acts = commands.map(readAct);
+  const listed = acts
+    .slice(0, MAX_LISTED_COMMANDS)
+    .map(({ at, text }) => say.at(text, `${decimal(at / 1e6, 2, 0)}\u00a0s`));
+  if (acts.length > listed.length) listed.push(say.more(acts.length - listed.length));
+  const ready = commands.length === 1 && { [ONE_UPDATE]: say.update, [ONE_CRASH]: say.crash }[commands[0]];
+  const own = isAdapted ? say.adapted(words.nodes(Number(nodes)), listed.join(', ')) : say.commands(listed.join(', '));
+  return [
+    ready || (acts.length > 0 ? own : ''),
+    added ? say.added(words.lab.actions[added]) : '',
+    // The catalog's metrics add an update to a run that has none.
+    scope || acts.some(({ verb }) => verb === 'inject') ? '' : say.impliedUpdate,
+  ];
 }
 
 /**
@@ -206,13 +214,13 @@ function commandsText({ question: { setup, added }, scope }) {
  * @param {Result} result
  */
 export function experimentOf(result) {
-  const { setup, knob } = result.question;
+  const { topology } = result.points[0].cell.setup;
   const sizes = [...new Set(result.points.map(({ cell }) => chosen(cell, 'nodes')))];
-  const isShaped = knob !== 'topology' && shapeOf(setup.topology) !== 'mesh';
+  const isShaped = result.varied !== 'topology' && shapeOf(topology) !== 'mesh';
   const parts = [
     result.protocol.label,
     sizes.length === 1 ? words.nodes(Number(sizes[0])) : '',
-    isShaped ? settingText(result, 'topology', setup.topology) : '',
+    isShaped ? settingText(result, 'topology', topology) : '',
     ...sharedSettings(result),
   ];
   return [`${parts.filter(Boolean).join(', ')}.`, ...commandsText(result)].filter(Boolean).join(' ');

@@ -124,6 +124,8 @@ export const lab = {
     crash: 'One random node crashes at 10 s.',
     /** @type {(commands: string) => string} */
     commands: (commands) => `Commands: ${commands}.`,
+    /** @type {(nodes: string, commands: string) => string} */
+    adapted: (nodes, commands) => `Commands for ${nodes}, adapted to each size: ${commands}.`,
     /** @type {(command: string, time: string) => string} */
     at: (command, time) => `${command} at ${time}`,
     /** @type {(commands: number) => string} */
