@@ -21,7 +21,7 @@ use crate::settings::{MAX_NODES_ON_PAGE, Setup};
 use crate::sim::scenario;
 use crate::time::Instant;
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, IsTerminal, Write};
 use std::num::NonZeroUsize;
 use std::ops::Range;
@@ -94,39 +94,53 @@ fn cells_of(variant: &Cell, axes: &[Axis]) -> Vec<Cell> {
 
 /// Returns the combinations as the page's Lab builds them, with the commands adapted to each size.
 fn experiment(registry: &Registry, base: &Setup, args: &Sweep) -> Result<Vec<Cell>, Failure> {
-    let has_measures = !args.measures.measure.is_empty();
     let mut base = base.clone();
     let sizes = args.world.size_axis();
     if let Some(sizes) = sizes.as_ref().filter(|_| !args.world.has_scenario()) {
         base.nodes = sizes.values[0].clone();
     }
-    // The Lab varies the size slowest, and other sweeps the topology.
-    let shapes = args.world.topology_axis();
-    let mut axes: Vec<_> = if has_measures { [sizes, shapes] } else { [shapes, sizes] }.into_iter().flatten().collect();
-    let mut columns: Vec<_> = axes.iter().map(|axis| axis.name.clone()).collect();
-    let mut fixed = Vec::new();
+    let mut axes: Vec<_> = [sizes, args.world.topology_axis()].into_iter().flatten().collect();
     for axis in args.world.setting_axes() {
-        columns.push(axis.name.clone());
         // An axis would drop the commands that change its setting. A name with its own flag is left for the check.
         if axis.values.len() == 1 || OWN_FLAGS.contains(&axis.name.as_str()) {
-            fixed.push((axis.name, axis.values.join(",")));
+            base.knobs.insert(axis.name, axis.values.join(","));
         } else {
             axes.push(axis);
         }
     }
-    base.knobs.extend(fixed.iter().cloned());
 
     let mut cells = Vec::new();
     for setup in args.world.protocol_variants(&base) {
         let build = if args.preset.is_classroom() { Registry::experiment } else { Registry::vary };
         cells.extend(build(registry, &setup, &axes)?);
     }
-    // The table of metrics has a column for every --set, and the Lab's table only for those that vary.
-    for cell in cells.iter_mut().filter(|_| !has_measures) {
-        cell.chosen.extend(fixed.iter().cloned());
-        cell.chosen.sort_by_key(|(name, _)| columns.iter().position(|column| column == name));
-    }
+    add_setting_columns(registry, &mut cells)?;
     Ok(cells)
+}
+
+/// Gives the cells a column for each setting that is no axis, but differs from its default in any of them.
+fn add_setting_columns(registry: &Registry, cells: &mut [Cell]) -> Result<(), Problem> {
+    let mut defaults = Vec::new();
+    let mut names = BTreeSet::new();
+    for Cell { setup, chosen } in cells.iter() {
+        let knobs = registry.find(&setup.protocol)?.knobs();
+        let own: BTreeMap<_, _> = knobs.iter().map(|knob| (knob.name, knob.default)).collect();
+        for (name, value) in &setup.knobs {
+            let is_axis = chosen.iter().any(|(axis, _)| axis == name);
+            if !is_axis && own.get(name.as_str()) != Some(&value.as_str()) {
+                names.insert(name.clone());
+            }
+        }
+        defaults.push(own);
+    }
+    for (cell, defaults) in cells.iter_mut().zip(defaults) {
+        for name in &names {
+            let default = defaults.get(name.as_str()).copied().unwrap_or_default();
+            let value = cell.setup.knobs.get(name).map_or(default, String::as_str);
+            cell.chosen.push((name.clone(), value.into()));
+        }
+    }
+    Ok(())
 }
 
 /// Refuses an oversized sweep before its grid is built.

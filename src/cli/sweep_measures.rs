@@ -201,13 +201,13 @@ fn cause(result: Measured, scope: &Scope) -> String {
 /// Writes one row per combination and measure, byte for byte as the page's Lab saves them.
 fn write_csv(reports: &[Report<'_>], out: &mut impl Write) -> Result<(), Failure> {
     let mut rows = csv::Writer::from_writer(out);
-    let names = varied_settings(reports[0].cell).map(|(name, _)| name.as_str());
+    let names = setting_columns(reports[0].cell).map(|(name, _)| name.as_str());
     let heading = ["protocol", "nodes"].into_iter().chain(names).chain(["metric"]);
     rows.write_record(heading.chain(HEADING[2..].iter().copied()))?;
     for Report { cell, measures, .. } in reports {
         for (measure, summary) in &measures.0 {
             let mut row = vec![cell.setup.protocol.clone(), cell.setup.nodes.clone()];
-            row.extend(varied_settings(cell).map(|(_, value)| value.clone()));
+            row.extend(setting_columns(cell).map(|(_, value)| value.clone()));
             row.extend([id(measure), summary.map_or(0, |summary| summary.count).to_string()]);
             row.extend(statistics(summary.as_ref()).map(|value| value.map(as_in_javascript).unwrap_or_default()));
             rows.write_record(row)?;
@@ -216,7 +216,7 @@ fn write_csv(reports: &[Report<'_>], out: &mut impl Write) -> Result<(), Failure
     Ok(rows.flush()?)
 }
 
-fn varied_settings(cell: &Cell) -> impl Iterator<Item = &(String, String)> {
+fn setting_columns(cell: &Cell) -> impl Iterator<Item = &(String, String)> {
     cell.chosen.iter().filter(|(name, _)| name != "nodes")
 }
 

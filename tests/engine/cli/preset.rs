@@ -53,10 +53,13 @@ fn a_sweep_has_one_clock_and_one_kind_of_stop_rule() {
 }
 
 #[test]
-fn a_sweep_keeps_its_csv() {
+fn a_sweeps_csv_gains_only_the_presets_columns() {
     let lab = Lab::new("preset-csv");
-    let sweep = "sweep mail --runs 2 --until 3s -n 4,6 --set loss=5% --topology mesh,ring --set zones=1,2 --csv";
+    let sweep = "sweep mail --runs 2 --until 3s -n 4,6 --set zones=1,2 --set loss=5% --csv";
     assert_eq!(lab.text(&format!("{sweep} --preset classroom")), lab.text(sweep));
+    let csv = lab.text("sweep -n 4,10 --runs 1 --preset classroom --csv");
+    assert!(csv.starts_with("protocol,nodes,clock,k,latency,stop,metric,"), "{csv}");
+    assert!(csv.contains("\nrumor,10,rounds,8,700ms..900ms,sends,events,"), "{csv}");
 }
 
 #[test]

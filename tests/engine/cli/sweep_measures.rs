@@ -36,13 +36,13 @@ fn commands_are_written_for_the_scenarios_size_or_else_the_first() {
 }
 
 #[test]
-fn the_csv_has_a_column_for_each_varied_setting_and_sizes_vary_slowest() {
+fn the_csv_has_a_column_for_each_changed_setting_and_sizes_vary_slowest() {
     let lab = Lab::new("measure-csv");
     let sweep = "sweep -n 4,6 --topology mesh,ring --set loss=1% --runs 3 --measure spread-time --csv";
     let (csv, notes) = lab.exits(0, sweep);
-    let expected = "protocol,nodes,topology,metric,count,mean,sd,p5,p50,p95,min,max\n\
-                    rumor,4,mesh,spread-time,0,,,,,,,\nrumor,4,ring,spread-time,0,,,,,,,\n\
-                    rumor,6,mesh,spread-time,0,,,,,,,\nrumor,6,ring,spread-time,0,,,,,,,\n";
+    let expected = "protocol,nodes,topology,loss,metric,count,mean,sd,p5,p50,p95,min,max\n\
+                    rumor,4,mesh,1%,spread-time,0,,,,,,,\nrumor,4,ring,1%,spread-time,0,,,,,,,\n\
+                    rumor,6,mesh,1%,spread-time,0,,,,,,,\nrumor,6,ring,1%,spread-time,0,,,,,,,\n";
     assert_eq!(csv, expected);
     assert!(notes.contains("3 of 3 runs had no value. No update was injected."), "{notes}");
     let injected = format!("{sweep} --at '0s inject 1'");
