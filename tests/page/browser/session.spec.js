@@ -105,7 +105,7 @@ test('closing the editor returns to the opening at its moment, with its rule and
   await press(page, 'Pause');
   await expect(playButton(page)).toHaveAttribute('aria-label', words.actions.play[0]);
   await page.getByRole('button', { name: words.code.edit }).click();
-  await page.getByRole('button', { name: words.notice.close }).click();
+  await press(page, words.notice.close);
   await expect(caption(page)).toHaveText(words.story.killIt(4, words.news[0], 3));
   await expect(page.getByRole('button', { name: words.actions.hideRule[0] })).toBeVisible();
   await expect(playButton(page)).toHaveAttribute('aria-label', words.actions.play[0]);
