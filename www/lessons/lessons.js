@@ -418,7 +418,10 @@ export class Lessons {
 
   /** Leaves the lesson for another one. Back returns to the run if the user has changed it. @param {AbortSignal} signal */
   #makeWay(signal) {
-    if (this.track?.strayed && this.#app.session.isIn('lesson')) this.#app.startDetour(signal);
+    const { session } = this.#app;
+    // This saves a task's run, which must happen while the task is still known.
+    if (this.turn.isOn && session.isIn('free')) session.start(this.#activity, signal);
+    else if (this.track?.strayed && session.isIn('lesson')) this.#app.startDetour(signal);
     this.#leave();
   }
 

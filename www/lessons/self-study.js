@@ -64,6 +64,8 @@ export class SelfStudy {
    */
   save(track) {
     const { lesson, prediction, isFirst } = track;
+    // A new prediction needs its own explanation.
+    if (track.asks) this.explained = null;
     if (!COURSE.includes(lesson) || !this.isOn) return;
     if (prediction) setMistake(lesson.id, prediction.isCorrect ? null : prediction.guess);
     if (!isFirst && !finished().has(lesson.id)) setBookmark(track);

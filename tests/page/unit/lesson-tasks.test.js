@@ -147,6 +147,16 @@ test('leaving the task on corrupt gossip leaves a run in which a write spreads',
   assert.match(listedLines().join(), /^Injected/);
 });
 
+test('so does leaving the lesson that follows that task', async () => {
+  await beginTask(lessonOf('poisoned'));
+  pressInLesson(words.lesson.nextLesson);
+  await until(() => app.session.isIn('lesson') && document.querySelector('.lesson .ways'));
+  pressInLesson(words.lesson.leave);
+  await until(() => app.session.isIn('free') && !app.view.hasTask && app.run.acts.length === 0);
+  await press('inject');
+  await until(() => app.run.shown.knows === 3);
+});
+
 test('leaving another task keeps its run, and lists the lesson’s actions', async () => {
   await beginTask(lessonOf('split-and-heal'));
   pressInLesson(words.lesson.leave);
