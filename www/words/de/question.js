@@ -492,7 +492,7 @@ export const question = {
     replica: 'Replik',
     leaderIs: (node) => `${node} führt`,
     toHandOff: 'zu übergeben',
-    standIn: 'Vertreter',
+    standIn: 'Ersatz',
     replicaWithHint: 'Replik + Hint',
     has: (held) =>
       held.join(', ').length > MAX_TAG_CHARS

@@ -131,7 +131,7 @@ export const marks = {
     'tick-timeout': 'Tick-Timeout',
     'request-timeout': 'Anfrage-Timeout',
     'election-timeout': 'Wahl-Timeout',
-    'election-delay': 'zufällige Wartezeit',
+    'election-delay': 'Wartezeit',
     'election-retry': 'neuer Versuch',
     votes: 'Stimmen',
     confirmations: 'Bestätigungen',

@@ -133,7 +133,7 @@ export const marks = {
     'tick-timeout': 'tick timeout',
     'request-timeout': 'request timeout',
     'election-timeout': 'election timeout',
-    'election-delay': 'random delay',
+    'election-delay': 'delay',
     'election-retry': 'retry',
     votes: 'Votes',
     confirmations: 'Confirmations',

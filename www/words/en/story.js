@@ -233,7 +233,7 @@ export const storyLines = {
   lossCaptions: {
     version: (value, winner) => `The later write, ${winner}, has won, and ${value} is lost.`,
     timestamp: (value, winner) => `The later timestamp wins: ${winner} stays, and ${value} is lost.`,
-    tie: (value, winner) => `Two writes came at the same time: ${winner} ranks higher, and ${value} is lost.`,
+    tie: (value, winner) => `Two writes conflict: ${winner} ranks higher, and ${value} is lost.`,
   },
   /** @type {(state: string, time: string) => string} */
   after: (state, time) => `${state} after ${time}`,

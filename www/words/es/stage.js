@@ -130,7 +130,7 @@ export const marks = {
     'tick-timeout': 'timeout de ticks',
     'request-timeout': 'timeout de la petición',
     'election-timeout': 'timeout de elección',
-    'election-delay': 'espera aleatoria',
+    'election-delay': 'espera',
     'election-retry': 'reintento',
     votes: 'Votos',
     confirmations: 'Confirmaciones',
