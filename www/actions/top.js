@@ -1,4 +1,5 @@
 /** The top line: the page's name, the title's place, the main tools, and the More menu. */
+import { isHidden } from '../session/allowed.js';
 import { byId } from '../ui/dom.js';
 import { SPEAK } from '../ui/language.js';
 import { button, entry, keepFocus, named, picture } from '../ui/ui.js';
@@ -58,7 +59,10 @@ export class Top {
     const wide = at('wide', [...LINE, ...unlisted]);
     const tools = [...wide.map((name) => entry(app, name, 'narrow')), ...entries([...GROUPS.tools, ...unlisted])];
     // What if also has a button in the bar, but belongs with the other experiments.
-    const whatIf = app.gate.actions.whatIf && app.gate.can('whatIf') ? [entry(app, 'whatIf')] : [];
+    const hasBar = !isHidden('deck') && !isHidden('actions');
+    const whatIf = hasBar && app.gate.actions.whatIf && app.gate.can('whatIf') ? [entry(app, 'whatIf')] : [];
+    // A link that hides that button also hides Find a failure, which opens in What if.
+    const experiments = entries(GROUPS.experiments.filter((name) => hasBar || name !== 'findFailure'));
     const undo = at('top', ['undo']).map((name) => entry(app, name, 'narrow'));
     const languages = html`<div class="languages">${LANGUAGES.map((name) => button(app, name))}</div>`;
     render(
@@ -70,7 +74,7 @@ export class Top {
         <button type="button" class="button plain soft" popovertarget="more">${words.top.more}</button>
         <div id="more" class="menu" popover @click=${CLOSE_FIRST}><div class="groups">
           ${group('run', [...undo, ...entries(GROUPS.run)])}
-          ${group('experiments', [...whatIf, ...entries(GROUPS.experiments)])}${group('tools', tools)}
+          ${group('experiments', [...whatIf, ...experiments])}${group('tools', tools)}
           ${group('display', [...entries(GROUPS.display), languages])}</div></div>`,
       this.#host,
     );

@@ -86,6 +86,8 @@ export class Dialog {
   open() {
     if (this.isOpen) return;
     this.element.showModal();
+    // Some browsers would skip the title and choose Close, which Space would then press.
+    if (!this.element.querySelector('[autofocus]')) this.#header.querySelector('h2')?.focus();
     this.#body.scrollTop = 0;
   }
 

@@ -166,3 +166,12 @@ test('Compare gives another size its preset, on the clock of the left run', () =
   const own = scenario('nodes 50; set stop sends; set k 3');
   assert.deepEqual(varied(own, 'nodes', '1000', app.catalog).knobs, own.knobs);
 });
+
+test('a found failure selects the Events tab, which has its steps', async () => {
+  await openWorkbench();
+  await click('#details-tab-log');
+  assert.equal(document.getElementById('details').dataset.sheet, 'log');
+  app.view.failure = 'stale-read';
+  await frame(0);
+  assert.equal(document.getElementById('details').dataset.sheet, 'events');
+});

@@ -38,7 +38,9 @@ function tool(app, dialog, name) {
 export function basics(app, dialog) {
   const { pointing, picture, gestures, toolsTitle, real } = words.help;
   const tools = /** @type {Tool[]} */ (Object.keys(words.help.tools));
-  const offered = tools.filter((name) => name in app.gate.actions && app.gate.isAllowed(name));
+  // The editor and embeds have no room for the workbench.
+  const hasRoom = (/** @type {Tool} */ name) => name !== 'workbench' || !app.session.modes.has('writing', 'embed');
+  const offered = tools.filter((name) => name in app.gate.actions && app.gate.isAllowed(name) && hasRoom(name));
   return html`<div class="help-basics">
     <section><h3>${pointing}</h3><p>${picture}</p>${gestures.map(gesture)}</section>
     <section class="help-tools"><h3>${toolsTitle}</h3>

@@ -86,6 +86,7 @@ export class FigureExport {
     const svg = views.length === 1 && views[0].svg;
     const onSelect = (/** @type {{ target: HTMLSelectElement }} */ { target }) => {
       this.#index = target.selectedIndex;
+      this.#preview = null;
       this.#redraw();
       this.drawPreview();
     };

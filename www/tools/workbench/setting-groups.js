@@ -33,10 +33,13 @@ export class SettingGroups {
    */
   #group(name, fields, row) {
     // A refusal stands at its field, where it must be seen.
-    if (fields.some(({ problem }) => problem)) this.#open.add(name);
+    const hasProblem = fields.some(({ problem }) => problem);
+    if (hasProblem) this.#open.add(name);
     const changed = fields.filter(({ isChanged }) => isChanged).length;
     const onToggle = (/** @type {Event} */ { target }) => {
-      if (/** @type {HTMLDetailsElement} */ (target).open) this.#open.add(name);
+      const details = /** @type {HTMLDetailsElement} */ (target);
+      if (hasProblem) details.open = true;
+      if (details.open) this.#open.add(name);
       else this.#open.delete(name);
     };
     return html`<details class="setting-group" ?open=${this.#open.has(name)} @toggle=${onToggle}>

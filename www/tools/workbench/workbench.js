@@ -38,6 +38,8 @@ export class Workbench {
   #tab = 'events';
   /** Whether the selected node or the followed message covers that column's tabs. */
   #isInspecting = false;
+  /** The found failure that was last seen. Its steps stand in the Events tab. */
+  #failure = '';
   #groups = new SettingGroups();
   #showsAllSettings = false;
   #app;
@@ -187,6 +189,7 @@ export class Workbench {
   paint() {
     const { shown } = this.#app.run;
     if (this.#inside && this.#inside.view.node > shown.nodes) this.#inside = null;
+    this.#revealFailure();
     this.#tellMessage();
     this.#paintViews();
     if (!isOpen(this.#app)) return;
@@ -206,6 +209,15 @@ export class Workbench {
     this.#detail.setAttribute('aria-labelledby', this.#isInspecting ? 'inspector-title' : tabId('details', this.#tab));
     const settings = this.#raiseButton(this.#app.region('side'), say.settings);
     render([settings, this.#raiseButton(this.#right, say.details)], this.#sheetButtons);
+  }
+
+  #revealFailure() {
+    const { failure } = this.#app.view;
+    if (failure && failure !== this.#failure) {
+      this.#tab = 'events';
+      this.#isInspecting = false;
+    }
+    this.#failure = failure;
   }
 
   /** Presenting keeps the selected view; lessons and the editor bring their own. */
