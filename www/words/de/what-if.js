@@ -14,7 +14,7 @@ export const whatIfActions = {
   closeWhatIf: ['Regler schließen', 'diese Regler ausblenden'],
   undoChange: ['Rückgängig', 'zum Lauf vor dieser Änderung zurückkehren'],
   revealResults: ['Ergebnisse zeigen', 'die Ergebnisse sofort zeigen, ohne auf die Wiederholung zu warten'],
-  allValues: ['Alle Werte', 'diese Befehle im Labor mit jedem Wert dieser Einstellung ausführen'],
+  allValues: ['Labor', 'diese Befehle im Labor mit jedem Wert dieser Einstellung ausführen'],
   resultDetails: ['Details', 'alle Messgrößen mit dem Ergebnis jedes Seeds ein- oder ausblenden'],
   goBack: ['Voriger Lauf', 'zu dem Lauf zurückkehren, der vorher zu sehen war'],
   heal: ['Verbinden', 'die Partition beenden'],

@@ -25,7 +25,7 @@ export const whatIfActions = {
   undoChange: ['Undo', 'return to the run before this change'],
   revealResults: ['Show the results', 'show the results now, without waiting for the replay'],
   sideBySide: ['Compare', 'play this run beside the one with the previous value'],
-  allValues: ['All values', 'run these commands with every value of this setting, in the lab'],
+  allValues: ['Lab', 'run these commands with every value of this setting'],
   resultDetails: ['Details', 'show or hide every measure, with each seed’s result'],
   goBack: ['Previous run', 'return to the run that was on screen before this one'],
   heal: ['Heal', 'end the partition'],

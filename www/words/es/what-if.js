@@ -21,7 +21,7 @@ export const whatIfActions = {
   closeWhatIf: ['Cerrar «¿Y si…?»', 'ocultar estos controles'],
   undoChange: ['Deshacer', 'volver a la ejecución anterior a este cambio'],
   revealResults: ['Ver resultados', 'mostrar ya los resultados, sin esperar a la repetición'],
-  allValues: ['Todos los valores', 'ejecutar estos comandos con cada valor de este ajuste, en el laboratorio'],
+  allValues: ['Laboratorio', 'ejecutar estos comandos con cada valor de este ajuste, en el laboratorio'],
   resultDetails: ['Detalles', 'mostrar u ocultar todas las medidas, con el resultado de cada semilla'],
   goBack: ['Ejecución anterior', 'volver a la ejecución que estaba en pantalla antes'],
   heal: ['Reconectar', 'terminar la partición'],
