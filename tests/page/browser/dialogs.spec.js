@@ -39,7 +39,10 @@ const DIALOGS = {
   planner: (page, text) => fromLessons(page, text.plans.title),
   'lesson-editor': (page, text) => fromLessons(page, text.myLessons.fromRun),
   versus: (page) => page.keyboard.press('v'),
-  lab: (page) => page.keyboard.press('q'),
+  async lab(page) {
+    await page.keyboard.press('q');
+    await expect(page.locator('#lab').getByRole('status')).toContainText(/\d[.,]\d\ss/);
+  },
   async cluster(page) {
     await fromMore(page, 'cluster');
     await press(page, '10');
