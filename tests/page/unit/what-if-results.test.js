@@ -129,6 +129,16 @@ test('the caption says when the run on stage went the other way', async () => {
   assert.equal(captionAfter(5), `${claim} In this run, though, the last node hears at about the same time.`);
   assert.equal(captionAfter(6), `${claim} In this run, though, the update reaches everyone later.`);
   assert.equal(captionAfter('never'), `${claim} In this run, though, the update never reaches everyone.`);
+  const fewer = madeUp(
+    'stale-reads',
+    'share',
+    [
+      [1, 0],
+      [19, 0.5],
+    ],
+    [[20, 0]],
+  );
+  assert.match(captionOf('x', [fewer]), /fewer reads are stale\. In this run, though, no read is stale either way\.$/);
 });
 
 test('the first view shows a node that is missed with both values', async () => {

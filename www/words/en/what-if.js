@@ -48,7 +48,7 @@ const measures = {
     label: 'Time until the last delivery',
     less: 'the spread ends sooner',
     more: 'the spread takes longer',
-    same: 'the last delivery comes at about the same time',
+    same: 'the spread takes about as long',
     never: 'the spread never ends',
     notWithin: (/** @type {string} */ time) => `the spread does not end within ${time}`,
   },
@@ -64,7 +64,7 @@ const measures = {
     label: 'Time until estimates are within 1%',
     less: 'the estimates converge sooner',
     more: 'the estimates converge later',
-    same: 'the estimates take about the same time',
+    same: 'the estimates take about as long',
     never: 'the estimates never reach the true average',
     notWithin: (/** @type {string} */ time) => `the estimates do not converge within ${time}`,
   },
@@ -257,6 +257,7 @@ export const whatIf = {
     `With ${setting}, ${list(claims)}${opposed.length > 0 ? `, but ${list(opposed)}` : ''}.`,
   runs: { finish: outcomes('finish', 'finishes'), recover: outcomes('recover', 'recovers') },
   inThisRun: (/** @type {string} */ clause) => `In this run, though, ${clause}.`,
+  eitherWay: (/** @type {string} */ clause) => `${clause} either way`,
   insteadOf: (/** @type {string} */ clause, /** @type {number} */ before) => `${clause} (was ${before})`,
   /** `before` is '' if no setting has changed. */
   unfinished: (/** @type {string} */ now, /** @type {string} */ before) =>

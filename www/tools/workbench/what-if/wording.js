@@ -401,7 +401,8 @@ export function captionOf(setting, findings, missing = null) {
   const all = told.filter((finding) => !isExplained(finding)).flatMap(claimOf);
   const news = all.filter(({ isNews }) => isNews);
   const exception = told.map((finding) => thisRunText(finding, findings)).find(Boolean);
-  const wanted = exception || told.slice(0, 2).some(isExplained) ? 1 : 2;
+  // A second sentence takes the room of a measure that has not changed.
+  const wanted = exception || caveats.some(Boolean) || told.slice(0, 2).some(isExplained) ? 1 : 2;
   const claims = [...news, ...all.filter(({ isNews }) => !isNews)].slice(0, Math.max(wanted, news.length));
   // A reason would dangle if the caption left out the claim that it is about.
   const isMentioned = claims.length === 0 || claims.some(({ id }) => id === told[0].asked.id);
@@ -435,7 +436,9 @@ function thisRunText(finding, findings) {
   const say = words.whatIf.inThisRun;
   if (kind === 'never' && 'never' in measure) return say(measure.never);
   if (kind === 'not-within' && 'never' in measure) return say(measure.notWithin(lengthText(finding.horizon)));
-  return say(value === 0 && 'zero' in measure ? measure.zero : measure[verdict]);
+  if (value !== 0 || !('zero' in measure)) return say(measure[verdict]);
+  // Zero contradicts a claim of fewer only because the previous run had none either.
+  return say(finding.comparison.verdict === 'less' ? words.whatIf.eitherWay(measure.zero) : measure.zero);
 }
 
 /**
