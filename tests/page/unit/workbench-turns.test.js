@@ -175,3 +175,16 @@ test('a found failure selects the Events tab, which has its steps', async () => 
   await frame(0);
   assert.equal(document.getElementById('details').dataset.sheet, 'events');
 });
+
+test('in Compare, Stats gives each side its own figures', async () => {
+  await openWorkbench('protocol swim; nodes 6');
+  await click('#details-tab-costs');
+  await press('runBoth', scenario('protocol heartbeat; nodes 30'));
+  app.session.pause();
+  await Promise.all([app.run.seek(10e6), app.beside.run.seek(10e6)]);
+  for (let i = 0; i < 5; i++) await frame(500);
+  const [left, right] = textOf(document.querySelector('.costs dd')).split(' / ');
+  assert.match(left, /^\d+\sB\/s$/);
+  assert.match(right, /B\/s$/);
+  assert.notEqual(right, left);
+});

@@ -61,6 +61,8 @@ export class Workbench {
   #timeline;
   /** @type {import('../../engine/types.js').Series | null} */
   #series = null;
+  /** That of the run on the right, in Compare. @type {import('../../engine/types.js').Series | null} */
+  #otherSeries = null;
   /** @type {import('./node.js').Inside | null} */
   #inside = null;
   /** What was said of the followed message. */
@@ -342,8 +344,9 @@ export class Workbench {
     if (!series) return nothing;
     const rows = COSTS.filter(({ where }) => where?.(shown) ?? true);
     const beside = this.#app.beside?.run.shown;
+    const other = this.#otherSeries;
     return html`<dl class="costs">${rows.map(({ name, value }) => html`<dt title=${words.costs.each[name][1]}>${words.costs.each[name][0]}</dt>
-      <dd>${value(shown, series)}${beside ? html` <small>${value(beside, series)}</small>` : nothing}</dd>`)}</dl>`;
+      <dd>${value(shown, series)}${beside && other ? html` <small>/ ${value(beside, other)}</small>` : nothing}</dd>`)}</dl>`;
   }
 
   #allCosts() {
@@ -358,6 +361,7 @@ export class Workbench {
     if (!isOpen(this.#app)) return;
     const { client, view, journal } = this.#app;
     this.#series = await client.ask('series');
+    this.#otherSeries = (this.#sheet === 'costs' && (await this.#app.beside?.client.ask('series'))) || null;
     await this.#spread.record();
     this.#tabs.options.catalog = await client.ask('reports');
     const { selected } = view;
