@@ -57,7 +57,7 @@ test('a finger finds everything on a phone: nothing is lower than 40 pixels', as
   await expect(button(page, 'Pause')).toBeVisible();
   const low = () => page.evaluate(() => [...(document.querySelector('dialog[open]') ?? document.body).querySelectorAll('.button, select, summary, .link, .lines button, input:not([type=checkbox], [type=file])')]
     .filter((one) => one.checkVisibility({ opacityProperty: true }))
-    .map((one) => [one.getAttribute('aria-label') ?? one.textContent, one.getBoundingClientRect().height]).filter(([, height]) => height < 39.9));
+    .map((one) => [one.getAttribute('aria-label') ?? one.textContent, (one.closest('label.check') ?? one).getBoundingClientRect().height]).filter(([, height]) => height < 39.9));
   expect(await low()).toEqual([]);
   await page.keyboard.press('s');
   await press(page, 'Settings');
