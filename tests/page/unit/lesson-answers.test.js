@@ -101,7 +101,7 @@ const TASKS = {
     },
   },
   diagram: {
-    says: /^Yes, it reaches all 11/,
+    says: /^Yes, all of them/,
     async does() {
       await repeat(3, () => press('kill'));
       const { frame } = await injectUntil('all know');

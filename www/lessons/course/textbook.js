@@ -70,7 +70,7 @@ export default {
       'the two: it sends along a tree, and repairs the tree by gossip.',
     next: 'Press Kill three times, then Inject. Does gossip still reach every running node?',
     nextAnswer:
-      'Yes, it reaches all 11. Nodes keep picking new random peers, so a crash wastes some messages but blocks no ' +
+      'Yes, all of them. Nodes keep picking new random peers, so a crash wastes some messages but blocks no ' +
       'route.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set clock rounds; set mode push; set fanout 2`,
