@@ -1,9 +1,10 @@
 //! `gossip-node up`: runs a local cluster with one process per node.
 
 use crate::address_book::{AddressBook, local_address, local_url};
-use crate::args::UpArgs;
+use crate::args::{ClusterArgs, UpArgs};
 use crate::page::Page;
 use crate::{clock, startup};
+use gossip_workshop::lab::classroom;
 use gossip_workshop::protocol::NodeId;
 use std::io::{ErrorKind, PipeReader};
 use std::net::{SocketAddr, TcpStream};
@@ -45,6 +46,9 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
         }
     }
     let typed = typed();
+    if let Some(hint) = stop_rule_hint(args) {
+        say!("{hint}");
+    }
     say!("Watch the cluster at {}", local_url(args.cluster.host, args.port));
     say!("Enter a node's ID to kill it, and again to restart it. Press Ctrl+C to stop all nodes.");
     loop {
@@ -69,6 +73,19 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
             return if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} nodes failed.", nodes.len())) };
         }
     }
+}
+
+/// Names the settings that make a rumor's nodes stop as on the page, unless the user has chosen a stop rule.
+fn stop_rule_hint(args: &UpArgs) -> Option<String> {
+    let ClusterArgs { protocol, program, set, .. } = &args.cluster;
+    if protocol != "rumor" || program.is_some() || set.iter().any(|(name, _)| name == "stop") {
+        return None;
+    }
+    let mut flags = String::new();
+    for rule in classroom::RUMOR.iter().filter(|rule| rule.mesh_only) {
+        flags += &format!(" --set {}={}", rule.setting, rule.value_at(args.count.into())?);
+    }
+    Some(format!("These nodes never stop spreading an update. To make them stop as on the page, add{flags}"))
 }
 
 /// Checks for errors that would keep every node from starting, so that they are reported only once.
@@ -134,6 +151,28 @@ fn await_answer(at: SocketAddr) {
         match TcpStream::connect_timeout(&at, FIRST_NODE_TIMEOUT) {
             Err(error) if error.kind() == ErrorKind::ConnectionRefused => thread::sleep(Duration::from_millis(20)),
             _ => return,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::args::{Cli, Task};
+    use clap::Parser;
+
+    fn hint(flags: &str) -> Option<String> {
+        let cli = Cli::parse_from(["gossip-node", "up"].into_iter().chain(flags.split(' ')));
+        let Some(Task::Up(args)) = cli.task else { unreachable!("the task is up") };
+        stop_rule_hint(&args)
+    }
+
+    #[test]
+    fn a_rumor_without_a_stop_rule_names_that_of_the_page() {
+        assert!(hint("4").unwrap().ends_with("add --set stop=sends --set k=7"));
+        assert!(hint("50").unwrap().ends_with("--set k=10"));
+        for flags in ["4 --set stop=coin", "4 --protocol swim", "4 --program node.py"] {
+            assert_eq!(hint(flags), None, "{flags}");
         }
     }
 }
