@@ -10,7 +10,7 @@ const runs = [
   ...Object.values(EXPERIMENTS),
   runAfter({ nodes: '20', loss: '10%' }, [
     '1s partition 1-10 | 11-20',
-    "2s inject 1 it's $5!",
+    "2s inject 1 it's$5!",
     '3s set loss 0',
     '9s heal',
   ]),
