@@ -1,4 +1,4 @@
-/** All settings, in groups that fold. A group says how many of its values are changed. */
+/** All settings with their help, in groups that fold. A group says how many of its values are changed. */
 import { isLocked } from '../../session/allowed.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
@@ -22,8 +22,12 @@ export class SettingGroups {
     const random = html`<button type="button" class="button small" ?disabled=${isLocked('seed')}
       @click=${randomizeSeed}>${words.settings.dice}</button>`;
     const row = (/** @type {Field} */ field) => html`<div class=${field.isChanged ? 'changed' : nothing}>
-      ${fieldOf(field, change)}${field.name === 'seed' ? random : nothing}</div>`;
-    return [...Map.groupBy(fields, ({ group }) => group)].map(([name, members]) => this.#group(name, members, row));
+      ${fieldOf(field, change)}${field.name === 'seed' ? random : nothing}
+      ${field.help ? html`<p class="hint setting-help">${field.help}</p>` : nothing}</div>`;
+    const groups = [...Map.groupBy(fields, ({ group }) => group)];
+    // The style sheet shows the help while this is checked. Always on, it would bury the fields in so narrow a column.
+    return html`<label class="check shows-help"><input type="checkbox">${words.settings.showHelp}</label>
+      ${groups.map(([name, members]) => this.#group(name, members, row))}`;
   }
 
   /**

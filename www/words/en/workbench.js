@@ -75,6 +75,7 @@ export default {
   },
 
   settings: {
+    showHelp: 'Explain each one',
     custom: 'Custom',
     cluster: 'cluster',
     labels: /** @type {Record<string, string>} */ ({
