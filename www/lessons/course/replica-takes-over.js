@@ -64,10 +64,10 @@ const lesson = {
       ],
       end: [
         'The same failover again, without a pause.',
-        'Two of three masters voted, after {suspicion} to suspect node 1 and the replica’s wait.',
+        'Suspecting node 1 took {suspicion}. Its replica then waited, and won the vote.',
       ],
     },
-    question: 'Who must agree before master 2 declares node 1 dead?',
+    question: 'Who must agree before node 1 counts as dead?',
     options: {
       one: 'Any one master',
       replica: 'Node 1’s replica',
@@ -105,8 +105,8 @@ const lesson = {
     },
     next: 'Press Restart to bring node 1 back. Does it become a master again?',
     nextAnswer:
-      'No, it becomes a replica of node 4. Node 4 claims the same slots with a higher epoch, and the higher epoch ' +
-      'wins.',
+      'No, it becomes a replica of node 4. Node 4 claims the same slots with a higher epoch, a version number that ' +
+      'each election raises, and the higher epoch wins.',
   },
   terms: ['failover', 'pfail'],
   scenario: 'gossip 6; protocol redis; nodes 6; seed 16; set node-timeout 2s',
