@@ -75,6 +75,18 @@ function addHost(app) {
 }
 
 /**
+ * The exercise keeps the offers' room from its first screen on, so that the nodes do not move when they appear.
+ * @param {App} app
+ * @param {HTMLElement} host
+ * @param {boolean} isOffered
+ */
+function drawOffers(app, host, isOffered) {
+  host.hidden = !app.isOpening || (!isOffered && app.run.shown.nodes !== Number(app.setup.nodes));
+  host.classList.toggle('reserved', !isOffered);
+  if (!host.hidden) render(ways(app), host);
+}
+
+/**
  * Returns a function that hides the opening's nodes while a lesson loads. The stage has the lesson's size by then, so
  * they would jump just before they are replaced.
  * @param {App} app
@@ -100,15 +112,8 @@ export default (app) => {
   let repairedAt = 0;
   /** Whether the exercise has just ended, so that Forward takes the first offer. */
   const isAtEnd = () => typeof repaired === 'number';
-  /** The exercise keeps the offers' room from its first screen on, so that the nodes do not move when they appear. */
-  const draw = () => {
-    drawCurtain();
-    // The offers outlast Play, but not a rewind to before the repair.
-    const isOffered = isAtEnd() || (repaired === 'done' && Boolean(finalRepair(app)));
-    host.hidden = !app.isOpening || (!isOffered && app.run.shown.nodes !== Number(app.setup.nodes));
-    host.classList.toggle('reserved', !isOffered);
-    if (!host.hidden) render(ways(app), host);
-  };
+  /** The offers outlast Play, but not a rewind to before the repair. */
+  const draw = () => drawOffers(app, host, isAtEnd() || (repaired === 'done' && Boolean(finalRepair(app))));
   const leave = () => {
     repaired = 'done';
     draw();
@@ -124,6 +129,7 @@ export default (app) => {
     actions: ACTIONS,
     opened() {
       repaired = 'not yet';
+      drawCurtain();
       draw();
     },
     async command() {
@@ -150,6 +156,7 @@ export default (app) => {
         repaired = performance.now();
         repairedAt = repair;
       }
+      drawCurtain();
       draw();
       if (typeof repaired !== 'number') return;
       if (run.playing && repaired === Infinity) return leave();
