@@ -109,14 +109,14 @@ test('a chain that ends in a verdict gives the reason, under every failure detec
   for (const protocol of PROTOCOLS) {
     const source = traced(`${crash(protocol)}; at 1s inject 1`, 30);
     if (!source.run.shown.believes || source.why(1, { node: 3 }).claim.belief !== 'dead') continue;
-    const { description, reveal } = await why(source, 1);
+    const { description, reveal, height } = await why(source, 1);
     const reasons = Object.values(words.sequence.reasons);
     const expected = [1, 2, 4, 5, 6].flatMap((node) => reasons.map((reason) => reason(node, 3, 8)));
     assert.ok(
       expected.some((reason) => description.endsWith(`${reason} ${words.sequence.sinceCrash(3)}`)),
       `${protocol}: ${description}`,
     );
-    assert.equal(reveal, undefined, 'the chain is read from its start');
+    assert.equal(reveal, height);
     explained += 1;
   }
   assert.ok(explained >= 8, String(explained));

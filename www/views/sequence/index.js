@@ -61,14 +61,12 @@ export const sequenceView = {
     const places = placeLabels(diagram);
     const height = bottom + 4 + noteHeight;
     const isComplete = past.length === layout.y.size;
-    // An answer to Why? is read from its start.
-    const end = spec.explanation ? undefined : height;
     const backdrop = rectangle({ x: 0, y: 0, width: canvas.width, height: diagram.top }, { stroke: 'none', radius: 0 });
     return {
       title: spec.title || words.sequence.title,
       description: [...past.filter((event) => event.message || rows.includes(event)).map(sentence), text].join(' '),
       height,
-      reveal: isComplete ? end : Math.max(0, ...past.map(diagram.y)) + 2 * HEAD_RADIUS,
+      reveal: isComplete ? height : Math.max(0, ...past.map(diagram.y)) + 2 * HEAD_RADIUS,
       shrinks: Boolean(spec.explanation),
       interactive: Boolean(diagram.press),
       body: [
