@@ -258,8 +258,6 @@ export const whatIf = {
   window: (time) => `Raten sind über ${time} gemessen.`,
   spreadWindow: (time) => `Raten sind über ${time} oder die längere Ausbreitung gemessen.`,
   horizon: (time) => `Jeder Lauf wartet nach seinem letzten Befehl bis zu ${time}.`,
-  withoutOutcome: (runs) =>
-    `Bei ${plural(runs, { one: '# Lauf', other: '# Läufen' })} fehlt der Wert einer Messgröße. Die Mediane lassen solche Läufe aus.`,
   sentSoFar: (messages) =>
     `Dieser Lauf hat bisher ${plural(messages, { one: '# Nachricht', other: '# Nachrichten' })} gesendet.`,
 

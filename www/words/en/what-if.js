@@ -318,8 +318,6 @@ export const whatIf = {
   window: (/** @type {string} */ time) => `Rates cover ${time}.`,
   spreadWindow: (/** @type {string} */ time) => `Rates cover ${time}, or the spread if longer.`,
   horizon: (/** @type {string} */ time) => `Each run waits up to ${time} after its last command.`,
-  withoutOutcome: (/** @type {number} */ runs) =>
-    `${plural(runs, { one: '# run lacks', other: '# runs lack' })} a value for some measure. Medians leave those out.`,
   sentSoFar: (/** @type {number} */ messages) =>
     `This run has sent ${plural(messages, { one: '# message', other: '# messages' })} so far.`,
 

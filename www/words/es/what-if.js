@@ -266,8 +266,6 @@ export const whatIf = {
   window: (time) => `Las tasas abarcan ${time}.`,
   spreadWindow: (time) => `Las tasas abarcan ${time}, o la difusión si dura más.`,
   horizon: (time) => `Cada ejecución espera hasta ${time} tras su último comando.`,
-  withoutOutcome: (runs) =>
-    `En ${plural(runs, { one: '# ejecución', other: '# ejecuciones' })} falta el valor de alguna medida. Las medianas excluyen esos casos.`,
   sentSoFar: (messages) =>
     `Esta ejecución ha enviado ${plural(messages, { one: '# mensaje', other: '# mensajes' })} hasta ahora.`,
 
