@@ -22,6 +22,10 @@ export default {
     run: { term: 'run', definition: 'One simulation, defined by its protocol, settings, seed and actions.' },
     runDigest: { term: 'digest of a run', definition: 'A hash of a run’s state, used to check that a replay matches.' },
     stage: { term: 'stage', definition: 'The area of the page that shows the nodes and their messages.' },
+    workbench: {
+      term: 'workbench',
+      definition: 'The panels around the stage with every setting, the views and a timeline.',
+    },
     opening: { term: 'opening', definition: 'The guided exercise with four nodes that the page starts with.' },
     freePlay: { term: 'free play', definition: 'Acting on a cluster outside the opening and the lessons.' },
     offer: { term: 'offer', definition: 'An experiment that What if proposes when a run has nothing to measure.' },
@@ -346,6 +350,16 @@ export default {
       term: 'Riak',
       definition: 'A distributed key-value store, modeled on Dynamo.',
       forms: 'Riak',
+    },
+    claimant: { term: 'claimant', definition: 'The one Riak node that plans and commits changes to the ring.' },
+    slot: { term: 'slot', definition: 'One of the 16,384 parts into which Redis divides its keys among the masters.' },
+    serf: {
+      term: 'Serf',
+      definition: 'HashiCorp’s layer on top of SWIM, which adds user events and reconnects to failed nodes.',
+    },
+    lifeguard: {
+      term: 'Lifeguard',
+      definition: 'Extensions to SWIM that make a slow node less likely to declare healthy peers dead.',
     },
   },
 };
