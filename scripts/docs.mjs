@@ -31,13 +31,13 @@ function table(header, rows) {
 
 /** @param {[string, import('../www/lessons/types.js').Lesson[]]} group */
 function lessonGroup([name, lessons]) {
-  const rows = lessons.map(({ id, minutes, words: { name: title, goal } }) => [
-    `<img src="images/lessons/${id}.webp" width="240" alt="Last step">`,
+  const rows = lessons.map(({ id, minutes, words: { name: title, goal, question } }) => [
+    `<img src="images/lessons/${id}.webp" width="240" alt="${filled(question ?? title, words.values).replaceAll('"', '&quot;')}">`,
     `**${title}**<br>${code(id)}`,
     String(minutes),
     filled(goal ?? '', words.values),
   ]);
-  return `## ${words.course.groups[name]}\n\n${table(['Last step', 'Lesson and id', 'Minutes', 'Goal'], rows)}`;
+  return `## ${words.course.groups[name]}\n\n${table(['Question', 'Lesson and id', 'Minutes', 'Goal'], rows)}`;
 }
 
 /** @param {Knob} knob */
@@ -55,12 +55,22 @@ function allowedValues({ choices, allowed }) {
 const sourceOf = (knob) =>
   knob.source.replace(/^(\d[^:]*): /, (prefix, value) => (value.replace(' ', '') === knob.default ? '' : prefix));
 
+/**
+ * Returns the default that takes effect. memberlist's settings are declared as 0, which selects the profile's value.
+ * @param {Knob} knob
+ */
+function defaultOf(knob) {
+  const inDefaultProfile = /: lan ([^,]+), wan /.exec(knob.source)?.[1];
+  if (!inDefaultProfile) return code(knob.default);
+  return `${code(inDefaultProfile.replace(' ', ''))} (from ${code('profile')})`;
+}
+
 /** @param {Knob[]} knobs */
 function settingsTable(knobs) {
   const descriptions = knobs.map((knob) => `${knob.help}<br><sub>${sourceOf(knob)}</sub>`);
   const rows = knobs.map((knob, index) => [
     `${code(knob.name)}${knob.live ? '' : ' †'}`,
-    code(knob.default),
+    defaultOf(knob),
     allowedValues(knob),
     descriptions[index] === descriptions[index - 1] ? 'As above.' : descriptions[index],
   ]);

@@ -117,7 +117,6 @@ const SCREENS = {
     await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
   },
   'images/question': (page) => openLesson(page, 'kill-node-3', (step) => step.asks),
-  'images/lesson': (page) => openLesson(page, 'two-masters-die'),
   'images/code': (page) => openLesson(page, 'restart-node-3', (step) => step.show?.some(({ kind }) => kind === 'code')),
   async 'images/views'(page) {
     await openVerdict(page);

@@ -24,6 +24,13 @@ test('every protocol and table appears in the manual', () => {
   }
 });
 
+test('SWIM’s table has the defaults of memberlist’s DefaultLANConfig', () => {
+  const defaults = { 'probe-interval': '1s', 'probe-timeout': '500ms', 'suspicion-mult': '4' };
+  for (const [name, value] of Object.entries(defaults)) {
+    assert.ok(blocks.swim.includes(`| \`${name}\` | \`${value}\` (from \`profile\`) |`), name);
+  }
+});
+
 test('an update replaces a stale block and keeps the text around it', () => {
   const page = (body) => `Before\n<!-- npm run docs: a -->\n\n${body}\n\n<!-- end -->\nAfter`;
   assert.equal(updatePage(page('old'), { a: 'new' }), page('new'));
