@@ -69,8 +69,9 @@ jobs:
             ~/.cargo/registry
           key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
       - run: cargo xtask demo
-      - run: cargo xtask build
+      # Before the build, so that the tests unpack the committed engine, as they do in a fresh clone.
       - run: cargo xtask test
+      - run: cargo xtask build
       # In a shallow checkout, everything counts as changed.
       - name: Check the golden digests, and that the page opens
         run: cargo xtask test quick

@@ -56,8 +56,12 @@ pub fn chromium(shell: &Shell) -> Result<Option<PathBuf>> {
     }
     let mut download = shell.node("node_modules/@playwright/test/cli.js");
     run(download.args(["install", "chromium"]))
-        .map(|()| None)
-        .map_err(|problem| format!("{problem}; install Chromium or Chrome, or set CHROMIUM to its path"))
+        .map_err(|problem| format!("{problem}; install Chromium or Chrome, or set CHROMIUM to its path"))?;
+    // Servers and containers often lack the libraries. `--with-deps` would run apt before every test, and may prompt.
+    if shell.find("apt-get").is_some() {
+        println!("If Chromium does not start, install its libraries with `npx playwright install-deps chromium`.");
+    }
+    Ok(None)
 }
 
 /// Returns whether the system is Ubuntu, or derived from it.

@@ -10,8 +10,8 @@ use std::sync::{Mutex, Once};
 /// The version of wasm-pack that the build was tested with.
 const WASM_PACK: &str = "0.15.1";
 const SEMVER_CHECKS: &str = "0.51.0";
-/// The oldest major version of Node that the page's tools support.
-const NODE_MAJOR: u32 = 20;
+/// The oldest major and minor version of Node that the tests and every package in `package-lock.json` support.
+const MIN_NODE: (u32, u32) = (20, 19);
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Returns the `bin` folders of the privately installed tools, in `PATH` order.
@@ -146,15 +146,22 @@ pub fn page_packages(shell: &Shell) -> Result {
 }
 
 pub fn node(shell: &Shell) -> Result {
+    let (major, minor) = MIN_NODE;
     let advice =
-        format!("install Node {NODE_MAJOR} or newer, with npm, from https://nodejs.org or your system's packages");
+        format!("install Node {major}.{minor} or newer, with npm, from https://nodejs.org or your system's packages");
     let version = ask(shell.command("node").arg("--version")).ok_or(format!("Node was not found; {advice}"))?;
-    let major = version.trim_start_matches('v').split('.').next().and_then(|number| number.parse().ok());
-    match major {
-        Some(NODE_MAJOR..) if shell.find("npm").is_some() => Ok(()),
-        Some(NODE_MAJOR..) => Err(format!("npm was not found; {advice}")),
-        _ => Err(format!("Node {version} is too old; {advice}")),
+    if !is_supported_node(&version) {
+        return Err(format!("Node {version} is too old; {advice}"));
     }
+    shell.find("npm").ok_or(format!("npm was not found; {advice}"))?;
+    Ok(())
+}
+
+/// Returns whether the output of `node --version` names [`MIN_NODE`] or a later version.
+fn is_supported_node(version: &str) -> bool {
+    let mut numbers = version.trim_start_matches('v').split('.').map(str::parse);
+    let (Some(Ok(major)), Some(Ok(minor))) = (numbers.next(), numbers.next()) else { return false };
+    (major, minor) >= MIN_NODE
 }
 
 /// Returns the result of `find`, after installing Debian's `packages` if necessary. Holds a lock, so that no other
@@ -208,6 +215,23 @@ mod tests {
     fn the_readme_installs_the_tested_wasm_pack() {
         let command = format!("cargo install wasm-pack@{WASM_PACK} --locked --debug");
         assert!(include_str!("../../README.md").contains(&command));
+    }
+
+    #[test]
+    fn node_versions_compare_as_numbers() {
+        for version in ["v20.19.0", "v20.100.1", "v22.0.0", "v100.0.0"] {
+            assert!(is_supported_node(version), "{version}");
+        }
+        for version in ["v20.18.3", "v20.9.0", "v18.20.4", "v8.17.0", ""] {
+            assert!(!is_supported_node(version), "{version}");
+        }
+    }
+
+    #[test]
+    fn the_readme_and_package_json_name_the_checked_node() {
+        let (major, minor) = MIN_NODE;
+        assert!(include_str!("../../README.md").contains(&format!("(https://nodejs.org) {major}.{minor} or later")));
+        assert!(include_str!("../../package.json").contains(&format!(r#""node": ">={major}.{minor}""#)));
     }
 
     #[test]
