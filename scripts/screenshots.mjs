@@ -14,6 +14,7 @@ import { addressOf } from '../www/lessons/address.js';
 import { COURSE } from '../www/lessons/course.js';
 import { MODEL_REVISION } from '../www/tools/cluster/address.js';
 import { words } from '../www/words/words.js';
+import { addLabels } from './screenshot-labels.mjs';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -23,6 +24,7 @@ const VIEWPORT = { width: 1366, height: 768 };
 const SCREEN_SCALE = 1;
 const GUIDE_SCALE = 0.6;
 const THUMBNAIL_SCALE = 0.35;
+const CROP_MARGIN = 8;
 /** Lets transitions end. */
 const SETTLE_MS = 1200;
 /** This long after it was sent, the editor's message is drawn as lost. */
@@ -46,10 +48,18 @@ const awaitStatus = (page, text) => page.locator('#status').filter({ hasText: te
  * @param {(step: import('../www/lessons/types.js').Step) => unknown} [matches] Default: the last step.
  */
 async function openLesson(page, id, matches = () => true) {
-  const place = COURSE.find((lesson) => lesson.id === id)?.steps.findLastIndex(matches) ?? 0;
+  const steps = COURSE.find((lesson) => lesson.id === id)?.steps ?? [];
+  // A lesson without such a step opens at its first.
+  const place = Math.max(0, steps.findLastIndex(matches));
   await page.goto(PAGE + addressOf(id, place));
   await page.locator(`body:not(:has([aria-busy=true])) .lesson[data-step="${id}/${place + 1}"]`).waitFor();
 }
+
+/**
+ * @param {Page} page
+ * @param {string} id
+ */
+const openQuestion = (page, id) => openLesson(page, id, (step) => step.asks);
 
 /**
  * Opens the workbench on a SWIM cluster that has declared a node dead.
@@ -97,6 +107,20 @@ const SCREENS = {
     await page.waitForTimeout(500); // The next message is halfway.
     await page.keyboard.press(' ');
   },
+  async 'images/free-play'(page) {
+    await page.goto(PAGE);
+    await page.locator('#title').getByRole('button').click();
+    await page.getByRole('dialog').getByRole('button', { name: /^12\b/ }).click();
+    await page.getByRole('button', { name: /^Node 12,/ }).waitFor();
+    await page.getByRole('button', { name: /^Node 3,/ }).click();
+    await awaitStatus(page, '1 down');
+    await press(page, 'Inject');
+    // The labels point at the nodes and arrows of this round.
+    await page.getByRole('button', { name: 'Round 3: 6 nodes' }).click();
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    await page.waitForTimeout(SETTLE_MS);
+    await addLabels(page);
+  },
   async 'images/stale-read'(page) {
     const actAt = async (/** @type {number} */ node, /** @type {string} */ action, /** @type {RegExp} */ outcome) => {
       await page.getByRole('button', { name: new RegExp(`^Node ${node},`) }).focus();
@@ -116,7 +140,7 @@ const SCREENS = {
     await press(page, 'Pause');
     await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
   },
-  'images/question': (page) => openLesson(page, 'kill-node-3', (step) => step.asks),
+  'images/question': (page) => openQuestion(page, 'kill-node-3'),
   'images/code': (page) => openLesson(page, 'restart-node-3', (step) => step.show?.some(({ kind }) => kind === 'code')),
   async 'images/views'(page) {
     await openVerdict(page);
@@ -175,6 +199,12 @@ const SCREENS = {
   },
 };
 
+/**
+ * The pictures that show only one element. Around Why?, the page dates the same verdict by another clock.
+ * @type {Record<string, string>}
+ */
+const CROPS = { 'images/why': '#views' };
+
 const hasPicture = (/** @type {string} */ id) =>
   existsSync(new URL(`../docs/images/lessons/${id}.webp`, import.meta.url));
 const names = process.argv.slice(2);
@@ -190,6 +220,16 @@ async function newPage() {
 
 /**
  * @param {Page} page
+ * @param {string} selector
+ */
+async function boxAround(page, selector) {
+  const box = await page.locator(selector).boundingBox();
+  if (!box) throw new Error(`${selector} is not visible.`);
+  return { ...box, x: box.x - CROP_MARGIN, width: box.width + 2 * CROP_MARGIN };
+}
+
+/**
+ * @param {Page} page
  * @param {string} name The picture's path in docs/, without an extension.
  * @param {number} scale
  */
@@ -199,7 +239,8 @@ async function savePicture(page, name, scale) {
   // WebP takes a third of the space, but link previews need a PNG.
   const format = name === 'page' ? 'png' : 'webp';
   const devtools = await page.context().newCDPSession(page);
-  const clip = { x: 0, y: 0, ...VIEWPORT, scale };
+  const crop = name in CROPS ? await boxAround(page, CROPS[name]) : null;
+  const clip = { x: 0, y: 0, ...VIEWPORT, ...crop, scale };
   const { data } = await devtools.send('Page.captureScreenshot', { format, quality: 85, clip });
   await writeFile(new URL(`../docs/${name}.${format}`, import.meta.url), data, 'base64');
 }
@@ -232,7 +273,8 @@ try {
   await mkdir(new URL('../docs/images/lessons', import.meta.url), { recursive: true });
   for (const [name, prepare] of Object.entries(SCREENS)) if (isWanted(name)) await capture(name, SCREEN_SCALE, prepare);
   for (const { id } of COURSE) {
-    if (isWanted(id)) await capture(`images/lessons/${id}`, THUMBNAIL_SCALE, (page) => openLesson(page, id));
+    // A later step would give away the answer.
+    if (isWanted(id)) await capture(`images/lessons/${id}`, THUMBNAIL_SCALE, (page) => openQuestion(page, id));
   }
 } finally {
   await browser.close();
