@@ -11,6 +11,7 @@ export default {
     minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
     finished: 'geschafft',
     continue: (/** @type {string} */ name) => `Weiter: ${name}`,
+    resume: (/** @type {string} */ name, /** @type {number} */ step) => `Weiter: ${name}, Schritt ${count(step)}`,
     begin: (/** @type {string} */ name) => `Los: ${name}`,
     groups: {
       four: 'Grundlagen',
@@ -23,6 +24,19 @@ export default {
     forget: 'Von vorn anfangen',
     unknown: (/** @type {string} */ id) =>
       `Es gibt keine Lektion „${id}“. Alle, die es gibt, stehen oben unter „Lektionen“.`,
+  },
+  review: {
+    title: 'Rückblick',
+    hint: 'Öffne eine Lektion, um Frage, Antwort und Begründung zu sehen.',
+    missed: 'Falsch vorhergesagt',
+    others: 'Weitere abgeschlossene Lektionen',
+    finished: 'Abgeschlossene Lektionen',
+    prediction: 'Dein Tipp',
+    answer: 'Antwort',
+    withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (in der Lektion: ${result})`,
+    task: 'Aufgabe',
+    taskAnswer: 'Lösung',
+    replay: 'Lektion wiederholen',
   },
 
   lesson: {
@@ -45,6 +59,12 @@ export default {
     incorrect: 'Falsch:',
     answer: 'Antwort:',
     correct: 'Richtig:',
+    seeWhy: 'Zur Erklärung',
+    mispredicted: (/** @type {string} */ guess, /** @type {string} */ answer) =>
+      `Dein Tipp war „${guess}“, richtig ist aber „${answer}“.`,
+    showAnswer: 'Antwort zeigen',
+    hideAnswer: 'Antwort verbergen',
+    challenge: 'Aufgabe: Schreib es selbst in Python',
     summary: 'Zusammenfassung',
     steps: 'Schritte',
     why: 'Warum',

@@ -15,7 +15,7 @@ export const findFailureActions = {
   startSearch: ['Suchen', 'zufällige Abläufe mit diesen Störungen ausprobieren'],
   cancelSearch: ['Abbrechen', 'die Suche beenden'],
   leaveFailure: ['Zu meinem Lauf', 'zu dem Lauf zurückkehren, von dem die Suche ausging'],
-  closeSearch: ['Schließen', 'zu den Ergebnissen von „Was wäre…“ zurückkehren'],
+  closeSearch: ['Schließen', '„Fehler finden“ schließen'],
 };
 
 const faults = {

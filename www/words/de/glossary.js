@@ -19,6 +19,10 @@ export default {
       definition: 'Ein Hash über den Zustand eines Laufs, der zeigt, ob eine Wiederholung übereinstimmt.',
     },
     stage: { term: 'Bühne', definition: 'Der Bereich der Seite, der die Knoten und ihre Nachrichten zeigt.' },
+    workbench: {
+      term: 'Werkbank',
+      definition: 'Die Bereiche rund um die Bühne mit allen Einstellungen, den Ansichten und einer Zeitachse.',
+    },
     opening: { term: 'Einstieg', definition: 'Die geführte Übung mit vier Knoten, mit der die Seite beginnt.' },
     freePlay: {
       term: 'freier Modus',
@@ -361,6 +365,23 @@ export default {
       term: 'Riak',
       definition: 'Ein verteilter Key-Value-Speicher nach dem Vorbild von Dynamo.',
       forms: 'Riak, Riaks',
+    },
+    claimant: {
+      term: 'Claimant',
+      definition: 'Der eine Riak-Knoten, der Änderungen am Ring plant und in Kraft setzt.',
+    },
+    slot: {
+      term: 'Slot',
+      definition: 'Einer der 16.384 Teile, in denen Redis seine Schlüssel auf die Master verteilt.',
+    },
+    serf: {
+      term: 'Serf',
+      definition:
+        'HashiCorps Schicht über SWIM, die Benutzerereignisse ergänzt und ausgefallene Knoten erneut kontaktiert.',
+    },
+    lifeguard: {
+      term: 'Lifeguard',
+      definition: 'Erweiterungen von SWIM, mit denen ein langsamer Knoten gesunde seltener für tot erklärt.',
     },
   },
 };

@@ -216,6 +216,7 @@ export const storyLines = {
   lossCaptions: {
     version: (value, winner) => `Der spätere Wert, ${winner}, hat gewonnen, und ${value} ist verloren.`,
     timestamp: (value, winner) => `Der spätere Zeitstempel gewinnt: ${winner} bleibt, ${value} ist verloren.`,
+    tie: (value, winner) => `Zwei Werte im Konflikt: ${winner} hat Vorrang, ${value} ist verloren.`,
   },
   after: (state, time) => `${state} nach ${time}`,
   joinStalled: (node, source) => `Knoten ${node} kann erst fertig beitreten, wenn er Knoten ${source} erreicht`,

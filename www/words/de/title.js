@@ -2,7 +2,7 @@
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/title.js').titleActions>} */
 export const titleActions = {
-  title: ['System und Größe', 'das System und die Zahl der Knoten wählen'],
+  title: ['Protokoll und Größe', 'das Protokoll und die Zahl der Knoten wählen'],
 };
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/title.js').title>} */
@@ -10,6 +10,7 @@ export const title = {
   nodes: 'Knoten',
   otherSize: 'andere',
   otherSizeLabel: 'Andere Knotenzahl',
+  network: 'Topologie',
   moreShapes: 'Mehr…',
   shapes: {
     mesh: 'jeder mit jedem',
@@ -34,5 +35,5 @@ export const title = {
   previous: (result) => `Voriger Lauf: ${result}`,
   previousShape: (shape, rounds) => `Voriger Lauf (${shape}): ${rounds}`,
   groups: { spread: 'Update verteilen', detect: 'Ausfälle erkennen', failover: 'Failover', store: 'Daten speichern' },
-  note: 'Größe, Form oder System ändern: neuer Lauf.',
+  note: 'Größe, Topologie oder Protokoll ändern: neuer Lauf.',
 };

@@ -157,7 +157,7 @@ export const why = {
 };
 
 export const traceActions = {
-  why: ['Warum glaubt er das?', 'eine Annahme des gewählten Knotens zu ihren Ursachen zurückverfolgen'],
+  why: ['Warum?', 'eine Annahme des gewählten Knotens zu ihren Ursachen zurückverfolgen'],
   drop: ['Nachricht verwerfen', 'die gewählte Nachricht verwerfen und sehen, was ohne sie passiert'],
 };
 

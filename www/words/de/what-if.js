@@ -14,7 +14,8 @@ export const whatIfActions = {
   closeWhatIf: ['Regler schließen', 'diese Regler ausblenden'],
   undoChange: ['Rückgängig', 'zum Lauf vor dieser Änderung zurückkehren'],
   revealResults: ['Ergebnisse zeigen', 'die Ergebnisse sofort zeigen, ohne auf die Wiederholung zu warten'],
-  allValues: ['Labor', 'diese Befehle im Labor mit jedem Wert dieser Einstellung ausführen'],
+  sideBySide: ['Vergleichen', 'diesen Lauf neben dem mit dem vorigen Wert abspielen'],
+  allValues: ['Labor', 'diese Befehle mit jedem Wert dieser Einstellung ausführen'],
   resultDetails: ['Details', 'alle Messgrößen mit dem Ergebnis jedes Seeds ein- oder ausblenden'],
   goBack: ['Voriger Lauf', 'zu dem Lauf zurückkehren, der vorher zu sehen war'],
   heal: ['Verbinden', 'die Partition beenden'],
@@ -63,7 +64,7 @@ export const whatIf = {
       label: 'Zeit bis zur letzten Zustellung',
       less: 'die Ausbreitung endet früher',
       more: 'die Ausbreitung dauert länger',
-      same: 'die letzte Zustellung erfolgt etwa zur selben Zeit',
+      same: 'die Ausbreitung dauert etwa gleich lang',
       never: 'die Ausbreitung endet nie',
       notWithin: (time) => `die Ausbreitung endet nicht binnen ${time}`,
     },
@@ -73,6 +74,7 @@ export const whatIf = {
       more: 'mehr Knoten gehen leer aus',
       same: 'etwa derselbe Anteil der Knoten geht leer aus',
       rare: 'meist geht kein Knoten leer aus',
+      zero: 'kein Knoten geht leer aus',
     },
     'estimate-time': {
       label: 'Zeit, bis Schätzungen auf 1 % genau sind',
@@ -102,6 +104,7 @@ export const whatIf = {
       more: 'es gibt mehr Fehlalarme',
       same: 'es gibt etwa gleich viele Fehlalarme',
       rare: 'die meisten Läufe haben keinen Fehlalarm',
+      zero: 'es gibt keinen Fehlalarm',
     },
     'believed-dead': {
       label: 'Zeit, in der aktive Knoten als tot gelten',
@@ -109,6 +112,7 @@ export const whatIf = {
       more: 'aktive Knoten gelten öfter als tot',
       same: 'aktive Knoten gelten etwa gleich oft als tot',
       rare: 'die meisten Läufe haben keinen Fehlalarm',
+      zero: 'es gibt keinen Fehlalarm',
     },
     'false-deaths': {
       label: 'Für tot erklärte laufende Knoten',
@@ -116,6 +120,7 @@ export const whatIf = {
       more: 'mehr laufende Knoten werden für tot erklärt',
       same: 'etwa gleich viele laufende Knoten werden für tot erklärt',
       rare: 'die meisten Läufe erklären keinen laufenden Knoten für tot',
+      zero: 'keiner wird für tot erklärt',
     },
     'lost-writes': {
       label: 'Verlorene Änderungen',
@@ -123,6 +128,7 @@ export const whatIf = {
       more: 'mehr Änderungen gehen verloren',
       same: 'gleich viele Änderungen gehen verloren',
       rare: 'beide Regeln behalten meist jede Änderung',
+      zero: 'keine Änderung geht verloren',
     },
     'outage-time': {
       label: 'Zeit, bis der Dienst zurück ist',
@@ -143,6 +149,7 @@ export const whatIf = {
       less: 'weniger Lesezugriffe sind veraltet',
       more: 'mehr Lesezugriffe sind veraltet',
       same: 'etwa gleich viele Lesezugriffe sind veraltet',
+      zero: 'kein Lesezugriff ist veraltet',
     },
     'out-of-date-time': {
       label: 'Zeit, bis die Replikate übereinstimmen',
@@ -157,6 +164,7 @@ export const whatIf = {
       less: 'weniger Anfragen scheitern',
       more: 'mehr Anfragen scheitern',
       same: 'etwa gleich viele Anfragen scheitern',
+      zero: 'keine Anfrage scheitert',
     },
     'request-latency': {
       label: 'Latenz der Anfragen',
@@ -205,6 +213,9 @@ export const whatIf = {
         `${runs} von ${all} Läufen ${runs === 1 ? 'erholt' : 'erholen'} sich nicht binnen ${time}`,
     },
   },
+  inThisRun: (/** @type {string} */ clause) =>
+    `Anders in diesem Lauf: ${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`,
+  eitherWay: (/** @type {string} */ clause) => `${clause}, wie schon zuvor`,
   insteadOf: (clause, before) => `${clause} (vorher ${before})`,
   unfinished: (now, before) => `${capitalized(now)}.${before && ` Vorher: ${capitalized(before)}.`}`,
   cannotShow: {

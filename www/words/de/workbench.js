@@ -6,6 +6,10 @@ const { count, plural, seconds } = numbersIn('de-DE');
 const nodes = (number) => plural(number, { one: '# Knoten', other: '# Knoten' });
 /** @param {number} number */
 const times = (number) => (number === 1 ? 'einmal' : `${count(number)}-mal`);
+/** @type {Record<string, string>} */
+const NODE_VERBS = { kill: 'ausgeschaltet', restart: 'neu gestartet', freeze: 'angehalten', thaw: 'fortgesetzt' };
+/** @type {Record<string, string>} */
+const NETWORK_VERBS = { partition: 'Netz getrennt', cut: 'Verbindungen gekappt', heal: 'Netz verbunden' };
 
 export default {
   workbench: {
@@ -39,8 +43,14 @@ export default {
     allSettings: 'Alle Einstellungen',
     mainSettings: 'Übersicht',
     actions: 'Aktionen',
-    beliefs: 'Wer was glaubt',
+    actionGroups: {
+      cluster: 'Cluster',
+      time: 'Zeit',
+      view: 'Ansicht',
+    },
+    beliefs: 'Annahmen',
     statistics: 'Statistik',
+    colors: 'Farben',
     details: 'Details',
     time: 'Zeit',
     speed: 'Tempo',
@@ -74,6 +84,7 @@ export default {
   },
 
   settings: {
+    showHelp: 'Alle erklären',
     custom: 'Eigene',
     cluster: 'Cluster',
     labels: /** @type {Record<string, string>} */ ({
@@ -86,6 +97,7 @@ export default {
       `Wie viele Knoten es sind, ${count(least)} bis ${count(most)}.`,
     topology: 'Mit wem ein Knoten überhaupt reden darf.',
     seed: 'Gleiche Einstellungen, gleicher Seed, gleicher Lauf: Ereignis für Ereignis, auf jedem Rechner.',
+    changed: (/** @type {number} */ number) => `${count(number)} geändert`,
     dice: 'Zufälliger Seed',
     waits: 'Drück auf Neuer Lauf, um es zu sehen.',
     help: (
@@ -127,6 +139,7 @@ export default {
   },
 
   log: {
+    title: 'Log',
     show: 'Im Logbuch zeigen',
     find: 'Im Logbuch suchen',
     example: 'Knoten 7',
@@ -143,6 +156,7 @@ export default {
   },
 
   inspector: {
+    name: 'Untersuchen',
     hint: 'Kein Knoten gewählt. Klick mit Umschalt auf einen, oder wähl Untersuchen auf seiner Karte.',
     title: (/** @type {number} */ node, /** @type {string} */ state) => `Knoten ${node}, ${state}`,
     deeds: /** @type {Record<string, string>} */ ({
@@ -227,14 +241,11 @@ export default {
     futures: 'Andere Zweige',
     done(/** @type {string} */ verb, /** @type {string[]} */ given) {
       const [whom, what] = given;
-      if (verb === 'inject') return what ? `${what.replaceAll('"', '')} an ${whom}` : `Neues an ${whom}`;
-      if (verb === 'kill') return `${whom} ausgeschaltet`;
-      if (verb === 'restart') return `${whom} neu gestartet`;
+      const target = /^[\d,-]+$/.test(whom) ? `Knoten ${whom}` : whom;
+      if (verb === 'inject') return `${what ? what.replaceAll('"', '') : 'Update'} an ${target}`;
+      if (verb in NODE_VERBS) return `${target} ${NODE_VERBS[verb]}`;
       if (verb === 'anti-entropy') return `Anti-Entropie ${whom === 'on' ? 'an' : 'aus'}`;
-      return (
-        /** @type {Record<string, string>} */ ({ partition: 'getrennt', cut: 'gekappt', heal: 'verbunden' })[verb] ??
-        [verb, ...given].join(' ')
-      );
+      return NETWORK_VERBS[verb] ?? [verb, ...given].join(' ');
     },
     nothingMore: 'nichts geschah',
     more: (/** @type {number} */ number) => `und ${count(number)} mehr`,
@@ -301,14 +312,17 @@ export default {
   compare: {
     leftOnly: (/** @type {string} */ reason) => `Nur links ausgeführt. ${reason}`,
     skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
-      `Das rechte System überspringt, was es nicht unterstützt: „${command}“${more > 0 ? ` und ${plural(more, { one: '# weiteren Befehl', other: '# weitere Befehle' })}` : ''}.`,
+      `Das rechte Protokoll überspringt, was es nicht unterstützt: „${command}“${more > 0 ? ` und ${plural(more, { one: '# weiteren Befehl', other: '# weitere Befehle' })}` : ''}.`,
     same: 'gleiche Einstellungen',
     nodes: (/** @type {number} */ nodes) => `${count(nodes)} Knoten`,
     seed: (/** @type {string} */ seed) => `Seed ${seed}`,
     thisFuture: 'dieser Zweig',
     otherFuture: 'der andere Zweig',
+    title: 'Vergleichen',
     about: 'Zwei Läufe mit denselben Aktionen, nach einer Uhr. Eines ist anders:',
     setting: 'Einstellung',
+    otherSettings: 'Weitere Einstellungen',
+    left: 'Links',
     right: 'Rechts',
     both: 'Beide starten',
   },

@@ -11,6 +11,7 @@ export default {
     minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
     finished: 'hecha',
     continue: (/** @type {string} */ name) => `Seguir: ${name}`,
+    resume: (/** @type {string} */ name, /** @type {number} */ step) => `Continuar: ${name}, paso ${count(step)}`,
     begin: (/** @type {string} */ name) => `Empezar: ${name}`,
     groups: {
       four: 'Fundamentos',
@@ -23,6 +24,19 @@ export default {
     forget: 'Empezar de cero',
     unknown: (/** @type {string} */ id) =>
       `No hay ninguna lección «${id}». Todas las que hay están arriba, en «Lecciones».`,
+  },
+  review: {
+    title: 'Repaso',
+    hint: 'Abre una lección para ver su pregunta, la respuesta y el motivo.',
+    missed: 'Predicciones falladas',
+    others: 'Otras lecciones terminadas',
+    finished: 'Lecciones terminadas',
+    prediction: 'Tu predicción',
+    answer: 'Respuesta',
+    withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (en la lección: ${result})`,
+    task: 'Tarea',
+    taskAnswer: 'Solución',
+    replay: 'Repetir la lección',
   },
 
   lesson: {
@@ -45,6 +59,12 @@ export default {
     incorrect: 'Incorrecto:',
     answer: 'Respuesta:',
     correct: 'Correcto:',
+    seeWhy: 'Ver por qué',
+    mispredicted: (/** @type {string} */ guess, /** @type {string} */ answer) =>
+      `Predijiste «${guess}», pero la respuesta es «${answer}».`,
+    showAnswer: 'Ver la respuesta',
+    hideAnswer: 'Ocultar respuesta',
+    challenge: 'Reto: escríbelo tú en Python',
     summary: 'Resumen',
     steps: 'Pasos',
     why: 'Por qué',

@@ -17,7 +17,7 @@ export const findFailureActions = {
   startSearch: ['Buscar', 'probar secuencias aleatorias de estas averías'],
   cancelSearch: ['Cancelar', 'detener la búsqueda'],
   leaveFailure: ['A mi ejecución', 'volver a la ejecución de la que partió la búsqueda'],
-  closeSearch: ['Cerrar', 'volver a los resultados de «¿Y si…?»'],
+  closeSearch: ['Cerrar', 'cerrar «Buscar un fallo»'],
 };
 
 const faults = {

@@ -19,6 +19,10 @@ export default {
       definition: 'Un hash del estado de una ejecución, para comprobar que una repetición coincide.',
     },
     stage: { term: 'escena', definition: 'La zona de la página que muestra los nodos y sus mensajes.' },
+    workbench: {
+      term: 'taller',
+      definition: 'Los paneles que rodean la escena, con todos los ajustes, las vistas y una línea de tiempo.',
+    },
     opening: { term: 'introducción', definition: 'El ejercicio guiado con cuatro nodos con el que empieza la página.' },
     freePlay: { term: 'modo libre', definition: 'Actuar sobre un clúster fuera de la introducción y las lecciones.' },
     offer: {
@@ -353,6 +357,22 @@ export default {
       term: 'Riak',
       definition: 'Un almacén clave-valor distribuido, inspirado en Dynamo.',
       forms: 'Riak',
+    },
+    claimant: {
+      term: 'claimant',
+      definition: 'El único nodo de Riak que planifica y confirma los cambios del anillo.',
+    },
+    slot: {
+      term: 'slot',
+      definition: 'Una de las 16 384 partes en que Redis reparte sus claves entre los maestros.',
+    },
+    serf: {
+      term: 'Serf',
+      definition: 'La capa de HashiCorp sobre SWIM, que añade eventos de usuario y se reconecta a los nodos caídos.',
+    },
+    lifeguard: {
+      term: 'Lifeguard',
+      definition: 'Extensiones de SWIM que hacen menos probable que un nodo lento declare muertos a nodos sanos.',
     },
   },
 };

@@ -231,6 +231,7 @@ export const storyLines = {
   lossCaptions: {
     version: (value, winner) => `Gana la escritura posterior, ${winner}, y se pierde ${value}.`,
     timestamp: (value, winner) => `Gana la marca de tiempo posterior: queda ${winner} y se pierde ${value}.`,
+    tie: (value, winner) => `Dos escrituras chocan: prevalece ${winner} y se pierde ${value}.`,
   },
   after: (state, time) => `${state} tras ${time}`,
   joinStalled: (node, source) => `el nodo ${node} no puede terminar de unirse hasta que alcance al nodo ${source}`,

@@ -2,7 +2,7 @@
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/title.js').titleActions>} */
 export const titleActions = {
-  title: ['Sistema y tamaño', 'elegir el sistema y el número de nodos'],
+  title: ['Protocolo y tamaño', 'elegir el protocolo y el número de nodos'],
 };
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/title.js').title>} */
@@ -10,6 +10,7 @@ export const title = {
   nodes: 'Nodos',
   otherSize: 'otro',
   otherSizeLabel: 'Otro número de nodos',
+  network: 'Topología',
   moreShapes: 'Más…',
   shapes: {
     mesh: 'todos con todos',
@@ -37,5 +38,5 @@ export const title = {
   previous: (result) => `Ejecución anterior: ${result}`,
   previousShape: (shape, rounds) => `Ejecución anterior (${shape}): ${rounds}`,
   groups: { spread: 'Propagar un dato', detect: 'Detectar fallos', failover: 'Failover', store: 'Guardar datos' },
-  note: 'Otro tamaño, forma o sistema inicia otra ejecución.',
+  note: 'Otro tamaño, topología o protocolo inicia otra prueba.',
 };

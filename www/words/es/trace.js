@@ -157,7 +157,7 @@ export const why = {
 };
 
 export const traceActions = {
-  why: ['¿Por qué lo cree?', 'seguir una creencia del nodo seleccionado hasta sus causas'],
+  why: ['¿Por qué?', 'seguir una creencia del nodo seleccionado hasta sus causas'],
   drop: ['Descartar este mensaje', 'descartar el mensaje seleccionado y ver qué pasa sin él'],
 };
 

@@ -21,7 +21,8 @@ export const whatIfActions = {
   closeWhatIf: ['Cerrar «¿Y si…?»', 'ocultar estos controles'],
   undoChange: ['Deshacer', 'volver a la ejecución anterior a este cambio'],
   revealResults: ['Ver resultados', 'mostrar ya los resultados, sin esperar a la repetición'],
-  allValues: ['Laboratorio', 'ejecutar estos comandos con cada valor de este ajuste, en el laboratorio'],
+  sideBySide: ['Comparar', 'reproducir esta ejecución junto a la del valor anterior'],
+  allValues: ['Laboratorio', 'ejecutar estos comandos con cada valor de este ajuste'],
   resultDetails: ['Detalles', 'mostrar u ocultar todas las medidas, con el resultado de cada semilla'],
   goBack: ['Ejecución anterior', 'volver a la ejecución que estaba en pantalla antes'],
   heal: ['Reconectar', 'terminar la partición'],
@@ -70,7 +71,7 @@ export const whatIf = {
       label: 'Tiempo hasta la última entrega',
       less: 'la difusión acaba antes',
       more: 'la difusión tarda más',
-      same: 'la última entrega llega casi al mismo tiempo',
+      same: 'la difusión tarda casi lo mismo',
       never: 'la difusión nunca acaba',
       notWithin: (time) => `la difusión no acaba en ${time}`,
     },
@@ -80,6 +81,7 @@ export const whatIf = {
       more: 'quedan más nodos sin alcanzar',
       same: 'queda sin alcanzar casi la misma proporción de nodos',
       rare: 'la mayoría de las ejecuciones alcanza a todos los nodos',
+      zero: 'no queda ningún nodo sin alcanzar',
     },
     'estimate-time': {
       label: 'Tiempo hasta un error del 1 % o menos',
@@ -109,6 +111,7 @@ export const whatIf = {
       more: 'hay más falsos positivos',
       same: 'los falsos positivos apenas cambian',
       rare: 'la mayoría de las ejecuciones no tiene falsos positivos',
+      zero: 'no hay falsos positivos',
     },
     'believed-dead': {
       label: 'Tiempo con nodos vivos dados por muertos',
@@ -116,6 +119,7 @@ export const whatIf = {
       more: 'se da por muertos a nodos vivos más a menudo',
       same: 'se da por muertos a nodos vivos casi igual de a menudo',
       rare: 'la mayoría de las ejecuciones no tiene falsos positivos',
+      zero: 'no hay falsos positivos',
     },
     'false-deaths': {
       label: 'Nodos vivos dados por muertos',
@@ -123,6 +127,7 @@ export const whatIf = {
       more: 'se da por muertos a más nodos vivos',
       same: 'se da por muertos a casi el mismo número de nodos vivos',
       rare: 'la mayoría de las ejecuciones no da por muerto a ningún nodo vivo',
+      zero: 'no se da por muerto a ninguno',
     },
     'lost-writes': {
       label: 'Escrituras perdidas',
@@ -130,6 +135,7 @@ export const whatIf = {
       more: 'se pierden más escrituras',
       same: 'se pierde el mismo número de escrituras',
       rare: 'ambas reglas suelen conservar todas las escrituras',
+      zero: 'no se pierde ninguna escritura',
     },
     'outage-time': {
       label: 'Tiempo hasta recuperar el servicio',
@@ -150,6 +156,7 @@ export const whatIf = {
       less: 'hay menos lecturas obsoletas',
       more: 'hay más lecturas obsoletas',
       same: 'las lecturas obsoletas apenas cambian',
+      zero: 'no hay lecturas obsoletas',
     },
     'out-of-date-time': {
       label: 'Tiempo hasta que las réplicas coinciden',
@@ -164,6 +171,7 @@ export const whatIf = {
       less: 'fallan menos peticiones',
       more: 'fallan más peticiones',
       same: 'las peticiones fallidas apenas cambian',
+      zero: 'no falla ninguna petición',
     },
     'request-latency': {
       label: 'Latencia de las peticiones',
@@ -212,6 +220,8 @@ export const whatIf = {
         `${runs} de ${all} ejecuciones no se ${runs === 1 ? 'recupera' : 'recuperan'} en ${time}`,
     },
   },
+  inThisRun: (/** @type {string} */ clause) => `Pero en esta ejecución ${clause}.`,
+  eitherWay: (/** @type {string} */ clause) => `${clause}, igual que antes`,
   insteadOf: (clause, before) => `${clause} (antes ${before})`,
   unfinished: (now, before) => `${capitalized(now)}.${before && ` Antes: ${before}.`}`,
   cannotShow: {

@@ -6,6 +6,10 @@ const { count, plural, seconds } = numbersIn('es-ES');
 const nodes = (number) => plural(number, { one: '# nodo', other: '# nodos' });
 /** @param {number} number */
 const times = (number) => plural(number, { one: 'una vez', other: '# veces' });
+/** @type {Record<string, string>} */
+const NODE_VERBS = { kill: 'Apagaste', restart: 'Encendiste', freeze: 'Pausaste', thaw: 'Reanudaste' };
+/** @type {Record<string, string>} */
+const NETWORK_VERBS = { partition: 'Red dividida', cut: 'Enlaces cortados', heal: 'Red reconectada' };
 
 export default {
   workbench: {
@@ -40,8 +44,14 @@ export default {
     allSettings: 'Todos los ajustes',
     mainSettings: 'Ajustes básicos',
     actions: 'Acciones',
-    beliefs: 'Quién cree qué',
-    statistics: 'Estadísticas',
+    actionGroups: {
+      cluster: 'Clúster',
+      time: 'Tiempo',
+      view: 'Vista',
+    },
+    beliefs: 'Creencias',
+    statistics: 'Cifras',
+    colors: 'Colores',
     details: 'Detalles',
     time: 'Tiempo',
     speed: 'Velocidad',
@@ -73,6 +83,7 @@ export default {
   },
 
   settings: {
+    showHelp: 'Explicar cada uno',
     custom: 'Personalizada',
     cluster: 'clúster',
     labels: /** @type {Record<string, string>} */ ({
@@ -85,6 +96,7 @@ export default {
       `Cuántos nodos hay, de ${count(least)} a ${count(most)}.`,
     topology: 'Con quién puede hablar un nodo.',
     seed: 'Los mismos ajustes y la misma semilla dan la misma prueba: suceso a suceso, en cualquier máquina.',
+    changed: (/** @type {number} */ number) => plural(number, { one: '# cambiado', other: '# cambiados' }),
     dice: 'Semilla aleatoria',
     waits: 'Pulsa Prueba nueva para verlo.',
     help: (
@@ -120,6 +132,7 @@ export default {
   },
 
   log: {
+    title: 'Registro',
     show: 'Mostrar en el registro',
     find: 'Buscar en el registro',
     example: 'nodo 7',
@@ -136,6 +149,7 @@ export default {
   },
 
   inspector: {
+    name: 'Inspeccionar',
     hint: 'Ningún nodo elegido. Haz clic con Mayúsculas en uno, o pulsa Inspeccionar en su ficha.',
     title: (/** @type {number} */ node, /** @type {string} */ state) => `Nodo ${node}, ${state}`,
     deeds: /** @type {Record<string, string>} */ ({
@@ -220,14 +234,11 @@ export default {
     futures: 'Otras ramas',
     done(/** @type {string} */ verb, /** @type {string[]} */ given) {
       const [whom, what] = given;
-      if (verb === 'inject') return what ? `${what.replaceAll('"', '')} a ${whom}` : `noticia a ${whom}`;
-      if (verb === 'kill') return `${whom} apagado`;
-      if (verb === 'restart') return `${whom} encendido`;
-      if (verb === 'anti-entropy') return whom === 'on' ? 'antientropía' : 'sin antientropía';
-      return (
-        /** @type {Record<string, string>} */ ({ partition: 'dividido', cut: 'corte', heal: 'unido' })[verb] ??
-        [verb, ...given].join(' ')
-      );
+      const target = /^\d+$/.test(whom) ? `el nodo ${whom}` : /^[\d,-]+$/.test(whom) ? `los nodos ${whom}` : whom;
+      if (verb === 'inject') return `${what ? what.replaceAll('"', '') : 'Noticia'} en ${target}`;
+      if (verb in NODE_VERBS) return `${NODE_VERBS[verb]} ${target}`;
+      if (verb === 'anti-entropy') return whom === 'on' ? 'Antientropía' : 'Sin antientropía';
+      return NETWORK_VERBS[verb] ?? [verb, ...given].join(' ');
     },
     nothingMore: 'no pasó nada',
     more: (/** @type {number} */ number) => `y ${count(number)} más`,
@@ -294,14 +305,17 @@ export default {
   compare: {
     leftOnly: (/** @type {string} */ reason) => `Solo se aplicó a la izquierda. ${reason}`,
     skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
-      `El sistema de la derecha no admite «${command}»${more > 0 ? ` ni ${count(more)} más, así que los omite` : ', así que lo omite'}.`,
+      `El protocolo de la derecha no admite «${command}»${more > 0 ? ` ni ${count(more)} más, así que los omite` : ', así que lo omite'}.`,
     same: 'mismos ajustes',
     nodes: (/** @type {number} */ nodes) => `${count(nodes)} ${nodes === 1 ? 'nodo' : 'nodos'}`,
     seed: (/** @type {string} */ seed) => `semilla ${seed}`,
     thisFuture: 'esta rama',
     otherFuture: 'la otra rama',
+    title: 'Comparar',
     about: 'Dos pruebas con las mismas acciones, con un solo reloj. Una cosa es distinta:',
     setting: 'Ajuste',
+    otherSettings: 'Otros ajustes',
+    left: 'A la izquierda',
     right: 'A la derecha',
     both: 'Empezar las dos',
   },

@@ -41,4 +41,6 @@ export default {
     '15 Sekunden Timeout an. So groß simuliert, dauert die Erholung zweieinhalb Minuten: 333 Repliken bitten ' +
     'zugleich um Stimmen, und jeder Verlierer wartet eine Minute.',
   next: 'Gib Zone 1 mit Neustart wieder Strom. Welche Rolle erhalten ihre früheren Master?',
+  nextAnswer:
+    'Sie werden Repliken. Ihre eigenen Repliken haben die Slots mit höheren Epochen übernommen, und Redis gibt keine Rolle zurück.',
 };

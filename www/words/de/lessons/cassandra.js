@@ -48,4 +48,6 @@ export default {
     result: 'Fehlalarme hier: {mistakes}. Ohne Pausen fällt ein Absturz nach {detection} auf.',
   },
   next: 'Zieh den Regler, bis die Fehlalarme aufhören. Wie lange dauert die Erkennung dann?',
+  nextAnswer:
+    'Sie enden bei Schwelle 14; die Erkennung dauert dann 32 s statt 18 s. Die Schwelle muss die längste Pause dulden, also fällt ein Absturz erst danach auf.',
 };

@@ -63,4 +63,6 @@ export default {
     result: 'Mit {value} s sind Antworten {delay} lang veraltet. Ein Knoten mit 6 s Pause {fate}.',
   },
   next: 'Zieh den Regler auf 2 s. Die Antworten stimmen früher, aber was wird aus einem pausierten Knoten?',
+  nextAnswer:
+    'Ein Knoten, der 6 s pausiert, wird fälschlich für tot erklärt. Der Timeout läuft ab, bevor er weiterläuft und dem Verdacht widersprechen kann.',
 };

@@ -39,4 +39,6 @@ export default {
     'Gezählt wird, bis der letzte Knoten das Update hat; die Knoten selbst wissen nicht, wann das ist. Plumtree, ' +
     'in der Lektion über Riak, verbindet beides: Es sendet entlang eines Baums und repariert ihn per Gossip.',
   next: 'Drück dreimal auf Ausschalten, dann auf Eingeben. Erreicht Gossip noch alle übrigen?',
+  nextAnswer:
+    'Ja, alle. Die Knoten wählen immer neue zufällige Partner. Ein Absturz kostet also ein paar Nachrichten, versperrt aber keinen Weg.',
 };

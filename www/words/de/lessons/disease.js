@@ -52,4 +52,6 @@ export default {
     result: 'Stoppt 1 von {value} Duplikaten den Sender, verfehlen {sent} Nachrichten {missing} von {nodes} Knoten.',
   },
   next: 'Zieh den Regler auf 3, damit Knoten später aufhören. Wie viele fehlen dann noch?',
+  nextAnswer:
+    'Meist etwa 15 von 1.000 statt etwa 170. Die Knoten senden länger und mehr als doppelt so viel, doch das Gerücht versiegt immer noch zu früh.',
 };

@@ -54,4 +54,6 @@ export default {
     'Ringmitgliedschaft, die ein Absturz nicht ändert. DynamoDB ist ein anderes System: Es wählt Leader und nutzt ' +
     'kein Gossip.',
   next: '{click} Knoten 3. {openCard} Knoten 1 und wähle „In den Warenkorb“. Wer springt ein?',
+  nextAnswer:
+    'Knoten 5. Er folgt in der Präferenzliste direkt auf die drei Replikate und ist daher der Ersatz für Knoten 3.',
 };

@@ -19,6 +19,10 @@ export default {
       'Planänderung: Knoten 3 schreibt „{sushi}“. Der Simulator vergibt Version 2.',
       'Knoten 3 schrieb „{sushi}“ und sendet es an Knoten 2. Die höhere Version gewinnt.',
     ],
+    end: [
+      'Jeder Knoten, der „{sushi}“ hat, gibt es weiter.',
+      'Runde {idle} erreichte zufällig keinen Neuen, daher {again}. Drei reichen in {three} der Läufe.',
+    ],
   },
   question: 'Nach wie vielen Runden haben es wohl alle vier?',
   options: {
@@ -27,6 +31,7 @@ export default {
     many: '10 oder mehr',
   },
   result: '{rounds}',
+  so: 'Drei reichen in {three} der Läufe.',
   why:
     'Jeder Knoten darf schreiben, und wer das Update hat, verbreitet es mit. Die Dauer hängt vom Zufall ab: In ' +
     '{three} von {runs} Läufen reichten drei Runden.',
@@ -38,4 +43,6 @@ export default {
     'angehaltener Knoten erhält die Nummer erst beim Fortsetzen. Knoten teilen keinen solchen Zähler, daher ' +
     'brauchen unabhängige Schreiber eine Merge-Regel.',
   next: 'Drück fünfmal Eingeben und warte jeweils auf 4 von 4. Wie stark schwankt die Zahl der Runden?',
+  nextAnswer:
+    'Meist sind es 2 bis 4 Runden, am häufigsten 3. Die Partner sind zufällig gewählt, also gehen manche Nachrichten an Knoten, die das Update schon haben.',
 };

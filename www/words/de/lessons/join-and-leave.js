@@ -50,4 +50,6 @@ export default {
     'Praxis trägt man mehrere ein. Eine Probe hat hier zwei Helfer, kein TCP und einen festen Verdachts-Timeout. ' +
     'In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch der Austritt dauert Sekunden.',
   next: 'Hol Knoten 5 mit Neustart zurück. Wie lange dauert es, bis alle davon wissen?',
+  nextAnswer:
+    'Meist weniger als eine Sekunde. Ein neu gestarteter Knoten meldet sich selbst, und Gossip verbreitet das. Es muss also kein Timeout ablaufen.',
 };

@@ -34,4 +34,6 @@ export default {
     'Nachrichten, die an einem Balken enden, gingen an den abgestürzten Knoten. Die anderen wissen nichts vom ' +
     'Absturz und machen weiter. Frag, was passiert, wenn jedes Update über Knoten 3 laufen muss.',
   next: '{click} Knoten 2, um ihn auszuschalten, dann auf Eingeben. Erreicht das Knoten 4?',
+  nextAnswer:
+    'Ja, auch wenn es mehrere Runden dauern kann. Knoten 1 wählt in jeder Runde zufällig neu und trifft in einem von drei Fällen Knoten 4.',
 };

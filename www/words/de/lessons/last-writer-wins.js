@@ -37,4 +37,6 @@ export default {
     result: 'B wurde 2 s nach A geschrieben. Geht Uhr 1 um {value} vor, behalten beide {kept}.',
   },
   next: 'Zieh den Regler zurück, bis B erhalten bleibt. Wie weit geht Uhr 1 dann vor?',
+  nextAnswer:
+    'Auf diesem Regler 1 s. B wurde 2 s nach A geschrieben und behält den höheren Zeitstempel, solange Uhr 1 weniger als 2 s vorgeht.',
 };

@@ -55,4 +55,6 @@ export default {
     result: '{value}: Knoten 1 {fate}. Ein echter Absturz fällt nach {detection} auf.',
   },
   next: 'Zieh den Regler auf den kürzesten Timeout, bei dem Knoten 1 seine Rolle behält.',
+  nextAnswer:
+    'Auf diesem Regler 4 s. Die Partition endet nach 3 s, bevor jemand Knoten 1 verdächtigt. Einen echten Absturz zu erkennen, dauert nun aber doppelt so lang.',
 };

@@ -47,4 +47,6 @@ export default {
     result: 'Bei {value} Verlust verfehlt das Gerücht typisch {left} von {nodes} Knoten. Anti-Entropie erreicht alle.',
   },
   next: 'Gib nacheinander ein paar Gerüchte ein. Wie weit kommen sie? Probier dann Anti-Entropie.',
+  nextAnswer:
+    'Die meisten Gerüchte verfehlen einige der 16 Knoten, und manche versiegen früh, weil jeder nur viermal sendet. Anti-Entropie hört nie auf und erreicht alle 16.',
 };

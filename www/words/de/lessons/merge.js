@@ -39,4 +39,6 @@ export default {
     'zusammen also {total}. Anders als bei „Stille Post“ werden Werte exakt kopiert. Dynamo behält stattdessen ' +
     'widersprüchliche Versionen für den Client.',
   next: 'Knoten 2 hat erhöht. Drück zweimal Eingeben, dann Verbinden. Was ist die Summe?',
+  nextAnswer:
+    'Die Summe ist 5: Knoten 1 hat 3 gezählt, Knoten 2 hat 2 gezählt. Der Merge behält pro Knoten das Maximum, also geht nichts verloren und nichts zählt doppelt.',
 };

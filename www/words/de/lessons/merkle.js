@@ -34,4 +34,6 @@ export default {
     'sie Millionen Schlüssel vergleichen, die jeder Knoten schreiben darf. Der Hash des Schlüssels bestimmt den ' +
     'Bucket, auf beiden Knoten denselben. Ein leerer Bucket hat den Hash 000.',
   next: 'Drück auf Trennen, dann zweimal auf Eingeben. Wie viele Blätter von Knoten 1 ändern sich?',
+  nextAnswer:
+    'Zwei, eines pro neuem Schlüssel. Beim Schreiben ändern sich nur das Blatt des Schlüssels und die Hashes darüber. Die anderen sechs Blätter stimmen weiter überein.',
 };

@@ -52,4 +52,6 @@ export default {
     'bleibt sie fast konstant. Im Mittel erhält ein Knoten pro Sekunde eine Anfrage und eine Antwort auf die ' +
     'eigene.',
   next: 'Der Master ist ausgefallen. Drück auf Neustart: Kommt das Update von Knoten 3 nun durch?',
+  nextAnswer:
+    'Ja, binnen etwa 2 s. Knoten 3 hat das Update noch und gibt es dem Master. Die anderen erhalten es bei ihrer nächsten Abfrage.',
 };

@@ -48,4 +48,6 @@ export default {
     'Helfer und kein TCP. Der Timeout beträgt fest 4 s: In wenigen Läufen verpasst ein Knoten eine Widerlegung und ' +
     'erklärt einen gesunden für tot. Lifeguard, das Consul nutzt, wartet deshalb bei unbestätigtem Verdacht länger.',
   next: 'Knoten 4 ist blockiert und gilt als tot. Drück auf Verbinden: Bringt ihn das zurück?',
+  nextAnswer:
+    'Nein. Knoten 4 und die anderen haben sich gegenseitig für tot erklärt. Tote Knoten prüft niemand, also muss er neu beitreten.',
 };

@@ -37,4 +37,6 @@ export default {
     result: 'Mit je vier Partnern erreicht das Update {reached} von {live} laufenden Knoten (Abstürze: {value}).',
   },
   next: '{click} zwei weitere Knoten, deren Ausfall den Ring teilt. Prüfe es mit Eingeben.',
+  nextAnswer:
+    'Schalte neben jedem toten Knoten einen aus, etwa 5 und 11. Verbindungen überspringen nur einen Knoten: Zwei Zweierlücken teilen den Ring, und das Update bleibt auf seiner Seite.',
 };

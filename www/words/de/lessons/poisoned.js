@@ -50,4 +50,6 @@ export default {
     'Empfänger verwirft ein Datagramm mit falscher Prüfsumme, daher ist es wie eine verlorene Nachricht gezeichnet. ' +
     'Späterer Gossip gleicht das aus.',
   next: 'Wieder ohne Prüfsummen: Schalte alle drei aus und starte sie neu. Ist die defekte Version weg?',
+  nextAnswer:
+    'Nein. Ein Neustart behält die Daten, also kehrt die defekte Version zurück. Sie verschwindet nur, wenn man alle drei Knoten zugleich leert.',
 };

@@ -66,4 +66,6 @@ export default {
       'Bei Größe {value} sendet Push {pushBytes} und Pull {pullBytes}. Die Anfragen von Pull bleiben gleich groß.',
   },
   next: 'Zieh den Regler auf ein winziges Update. Sendet Pull noch weniger als Push?',
+  nextAnswer:
+    'Nein. Bei einem Update von 1 Byte sendet Pull etwa 1,6-mal so viele Bytes wie Push, weil die Anfragen nicht mit dem Update schrumpfen.',
 };

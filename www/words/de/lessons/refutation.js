@@ -49,4 +49,6 @@ export default {
     'Aussagen hier nur huckepack auf Pings und Acks. memberlist sendet zusätzlich eigene Gossip-Nachrichten, die ' +
     'sie schneller verbreiten.',
   next: '{openCard} Knoten 3 und halte ihn an, bis er verdächtigt wird. Welche Nummer hat er danach?',
+  nextAnswer:
+    'Seine Inkarnationsnummer steigt von 2 auf 3. Der neue Verdacht gilt Inkarnation 2, und nur eine höhere Nummer hebt ihn auf.',
 };

@@ -38,4 +38,6 @@ export default {
     'weil jeder Eintrag nur einen Schreiber hat. Hier hat ein Eintrag 1 kB, und nur Knoten 1 beginnt einen ' +
     'Abgleich.',
   next: 'Drück auf Trennen, zweimal Eingeben, dann Verbinden. Welche Version nennt jeder Digest?',
+  nextAnswer:
+    'Der Digest von Knoten 1 nennt Version 9, der von Knoten 2 Version 7. Also sendet Knoten 1 nur die zwei neuen Einträge, 8 und 9.',
 };

@@ -8,6 +8,10 @@ export default {
     'Antwort verdächtigt ihn Master 2.',
   steps: {
     calm: 'Redis-Master 1 hält einen Shard, ein Drittel der Slots. Wer befördert notfalls seine Replik?',
+    guess: [
+      'Master 1 stürzt ab, und das PING von Master 2 bleibt ohne Antwort.',
+      'Nach 2 s setzen beide Master Knoten 1 auf PFAIL: vielleicht tot. Keiner weiß es vom anderen.',
+    ],
     report: [
       'Jedes PING meldet, wen sein Absender verdächtigt.',
       'PINGs tragen jeden Verdacht weiter: Auch Master 3 meldet PFAIL. Die Mehrheit macht daraus FAIL.',
@@ -21,9 +25,15 @@ export default {
       'Dann bittet sie die Master um ihre Stimmen.',
       'Zwei von drei Mastern wählen Knoten 4. Er übernimmt die Schlüssel von Knoten 1.',
     ],
+    end: [
+      'Noch einmal derselbe Failover, ohne Pause.',
+      'Der Verdacht gegen Knoten 1 kam nach {suspicion}. Dann wartete seine Replik und gewann die Wahl.',
+    ],
   },
+  question: 'Wer muss zustimmen, damit Knoten 1 als tot gilt?',
   options: {
     one: 'Irgendein Master',
+    replica: 'Die Replik von Knoten 1',
     majority: 'Die Mehrheit der Master',
     all: 'Jeder lebende Knoten',
   },
@@ -58,4 +68,6 @@ export default {
     result: '{value}: Ein Failover dauert meist {outage}. Ein Master mit 5 s Pause {fate}.',
   },
   next: 'Hol Knoten 1 mit Neustart zurück. Wird er wieder Master?',
+  nextAnswer:
+    'Nein, er wird Replik von Knoten 4. Der beansprucht dieselben Slots mit höherer Epoche, einer Versionsnummer, die bei jeder Wahl steigt. Die höhere gewinnt.',
 };

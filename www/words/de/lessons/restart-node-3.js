@@ -36,4 +36,6 @@ export default {
     'braucht keinen eigenen Code zum Aufholen und klappt auch mit leerer Platte. Werden alte Updates nicht mehr ' +
     'gesendet, erfährt Knoten 3 sie vielleicht nie. Dafür gibt es Anti-Entropie, das Thema der nächsten Lektion.',
   next: 'Drück Ausschalten, Eingeben und erst bei 3 von 3 Neustart. Wen fragt dieser Knoten?',
+  nextAnswer:
+    'Einen zufälligen Partner, binnen einer Runde. Alle drei haben das Update, also gelingt schon der erste Pull, egal bei wem.',
 };

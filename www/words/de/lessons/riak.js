@@ -48,4 +48,6 @@ export default {
     'Lazy-Verbindung; bei diesem Seed fallen sie mit denen des Flutens zusammen. Die Zuordnung der Schlüssel wird ' +
     'getrennt verbreitet, und gespeicherte Werte werden mit Merkle-Bäumen verglichen.',
   next: 'Hol Knoten 3 mit Neustart zurück. Erhält er das verpasste Update?',
+  nextAnswer:
+    'Ja, meist binnen etwa einer Sekunde. Ein Nachbar kündigt das Update weiter mit IHAVE an, also fordert Knoten 3 es mit GRAFT an.',
 };

@@ -57,4 +57,6 @@ export default {
     'den nächsten Ping, den Timeout und die Mehrheit: zusammen {redis}. Riak prüft alle 15 s und gibt nach vier ' +
     'Prüfungen ohne Nachricht auf: {riak}.',
   next: 'Das ist Cassandra. {openCard} Knoten 1 und wähle Anhalten. Wann gilt er als tot?',
+  nextAnswer:
+    'Meist nach 20 bis 30 s. Jeder Knoten entscheidet allein, sobald die Stille seit dem letzten ihm bekannten Heartbeat φ über die Schwelle treibt.',
 };

@@ -38,4 +38,6 @@ export default {
     'Deshalb haben Cassandra, Consul und Riak alle Anti-Entropie. Würden die Knoten nie aufhören zu senden, ' +
     'sagten nach zehn Runden {never} von 8 {sushi}, um den Preis endloser Duplikate.',
   next: 'Anti-Entropie ist an. Drück auf Trennen, dann Eingeben. Wie viele erhalten das Update?',
+  nextAnswer:
+    'Nur die 4 Knoten auf der Seite des Schreibers. Auch Anti-Entropie überwindet keine Partition, erreicht die anderen 4 aber nach dem Verbinden.',
 };

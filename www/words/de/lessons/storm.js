@@ -27,6 +27,10 @@ export default {
       'Mit Proben leert sich die Schlange wegen der Rückkopplung viel später.',
       'Die Schlange leerte sich viel später, und {victims} gesunde Knoten (markiert) wurden für tot erklärt.',
     ],
+    cure: [
+      'Die Lösung: Die Proben bleiben, aber pro Sekunde startet nur ein Knoten neu.',
+      'Bei einem Neustart pro Sekunde bleibt der Sturm aus. Anlass der Lektion: Slacks Ausfall 2022.',
+    ],
   },
   question: 'Was geschieht zuerst?',
   options: {
@@ -76,4 +80,6 @@ export default {
       'Bei {value}/s wartet ein Widerspruch bis zu {wait} und muss sich dann verbreiten. Für tot erklärt: {victims}.',
   },
   next: 'Zieh den Regler auf zwei Neustarts pro Sekunde. Wird ein gesunder Knoten für tot erklärt?',
+  nextAnswer:
+    'Ja, in diesem Lauf einer. Bei doppelter Rate kann ein Widerspruch fast 6 s in der Schlange des Servers warten und verbreitet sich zu spät.',
 };

@@ -48,4 +48,6 @@ export default {
     'nur die Ereignisse hinter dem Urteil von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass ' +
     'Knoten 1 der erste ist.',
   next: '{openCard} Knoten 5 und wähle „Warum?“. Wieso hält er Knoten 3 für tot?',
+  nextAnswer:
+    'Knoten 1 meldete ihm den Verdacht gegen Knoten 3. Es kam kein Widerspruch, also lief 4 s später sein eigener Timer ab, und er erklärte Knoten 3 für tot.',
 };

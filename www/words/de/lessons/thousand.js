@@ -47,4 +47,6 @@ export default {
     result: 'Das Update erreicht alle {value} Knoten typischerweise in {typical}.',
   },
   next: 'Zieh den Regler auf 100 Knoten. Wie viele Runden brauchen sie?',
+  nextAnswer:
+    'Meist 6 Runden, gegenüber 10 bei 10.000 Knoten. Die Zahl der Informierten vervielfacht sich pro Runde, also kosten zehnmal so viele Knoten nur etwa 2 Runden mehr.',
 };

@@ -37,4 +37,6 @@ export default {
     result: 'Knoten 4 fehlt 30 s. Bleiben Tombstones {value}, haben am Ende {holders} von 4 Knoten {pizza}.',
   },
   next: 'Zieh den Regler auf die kürzeste Zeit, bei der {pizza} gelöscht bleibt.',
+  nextAnswer:
+    'Auf diesem Regler 35 s. Ein Tombstone muss die 30 s Ausfall von Knoten 4 überdauern und dazu die Zeit, bis die Anti-Entropie ihn erreicht.',
 };

@@ -52,4 +52,6 @@ export default {
     'der Timeout 2 Sekunden. Die Repliken der Master 3 bis 5 stimmen nicht ab und fehlen im Bild. Alle Anfragen ' +
     'abzulehnen ist die Voreinstellung (cluster-require-full-coverage).',
   next: 'Drück Pause, dreimal Ausschalten, dann weiter. Können zwei von fünf Mastern wählen?',
+  nextAnswer:
+    'Nein. Eine Replik braucht die Mehrheit aller fünf Master, also drei Stimmen, und nur zwei Master sind übrig.',
 };

@@ -30,4 +30,6 @@ export default {
     '4.4). Die Simulation speichert die Uhren als Dotted Version Vectors und führt Lesen, Vereinigen und ' +
     'Schreiben der Anwendung als eine Anfrage auf Knoten 2 aus.',
   next: 'Drück auf „In den Warenkorb“. Welcher Zähler steigt, und wird die alte Version ersetzt?',
+  nextAnswer:
+    'Der Zähler des Replikats, das das Schreiben koordiniert, steigt um eins. Die neue Uhr umfasst die zusammengeführte ganz, also ersetzt die neue Version die alte.',
 };

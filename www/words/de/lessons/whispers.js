@@ -44,4 +44,6 @@ export default {
     result: 'Sagt jedes Kind es {value}-mal weiter, erreicht das Gerücht {reached} der 15 Kinder.',
   },
   next: 'Starte mit Eingeben ein neues Gerücht. Wie viele der 15 erreicht es diesmal?',
+  nextAnswer:
+    'Meist 12 bis 14, selten alle 15. Jedes Kind flüstert nur zweimal, und manchmal zu einem, das es schon weiß.',
 };

@@ -46,4 +46,6 @@ export default {
     result: 'Fehlalarme: {mistakes}. Absturz erkannt nach {delay}.',
   },
   next: 'Zieh den Regler, bis die Fehlalarme aufhören. Wann wird der Absturz dann erkannt?',
+  nextAnswer:
+    'Sie enden bei 5 s Timeout; der Absturz wird dann nach 4,9 s erkannt. Ein Timeout, der Serien verlorener Heartbeats überdauert, verzögert ein richtiges Urteil ebenso.',
 };

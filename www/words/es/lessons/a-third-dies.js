@@ -38,4 +38,6 @@ export default {
     'plazo de 15 segundos. Simulado a ese tamaño, recuperarse lleva dos minutos y medio: 333 réplicas piden ' +
     'votos a la vez, y cada perdedora espera un minuto.',
   next: 'Pulsa Encender para devolver la luz a la zona 1. ¿Qué papel reciben sus antiguos maestros?',
+  nextAnswer:
+    'Pasan a ser réplicas. Sus propias réplicas han asumido sus slots con épocas mayores, y Redis no les devuelve el papel.',
 };

@@ -49,4 +49,6 @@ export default {
     result: 'Un segundo tras la mudanza, suele haber {stale} de 8 nodos obsoletos. Rondas por segundo: {rate}.',
   },
   next: 'Acorta las rondas con el deslizador. ¿Cuándo están todos al día tras un segundo?',
+  nextAnswer:
+    'Normalmente, con 250 ms entre rondas. Así caben cuatro en un segundo, que suelen bastar para ocho nodos, pero hay el cuádruple de intercambios.',
 };

@@ -63,4 +63,6 @@ export default {
     result: 'Con {value} s hay {delay} de respuestas viejas. Un nodo que se pausa 6 s {fate}.',
   },
   next: 'Lleva el deslizador a 2 s. Las respuestas se corrigen antes, pero ¿y un nodo que solo se pausa?',
+  nextAnswer:
+    'Un nodo que se pausa 6 s es declarado muerto por error. El plazo vence antes de que pueda reanudarse y refutar la sospecha.',
 };

@@ -39,4 +39,6 @@ export default {
     'cuando el último nodo tiene el valor; los nodos no saben cuándo ocurre. Plumtree, en la lección de Riak, ' +
     'combina ambos: envía por un árbol y lo repara mediante gossip.',
   next: 'Pulsa Apagar tres veces y luego Contar. ¿Llega el gossip a todos los nodos activos?',
+  nextAnswer:
+    'Sí, a todos. Los nodos siguen eligiendo destinos al azar, así que una caída desperdicia algunos mensajes, pero no bloquea ninguna ruta.',
 };

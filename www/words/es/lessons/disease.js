@@ -52,4 +52,6 @@ export default {
     result: 'Si se para 1 vez de cada {value}, {sent} mensajes omiten {missing} de {nodes} nodos.',
   },
   next: 'Lleva el deslizador a 3 para que los nodos paren más tarde. ¿Cuántos siguen faltando?',
+  nextAnswer:
+    'Suelen faltar unos 15 de 1000, en vez de unos 170. Los nodos difunden más tiempo y envían más del doble de mensajes, pero el rumor aún se extingue antes de tiempo.',
 };

@@ -52,4 +52,6 @@ export default {
     'aunque no a escala. Los nodos reales tienen muchos tokens cada uno. El gossip solo propaga la membresía del ' +
     'anillo, que no cambia con una caída. DynamoDB es otro sistema: elige líderes y no usa gossip.',
   next: '{click} el nodo 3. {openCard} el nodo 1 y elige «Añadir al carrito». ¿Quién lo suple?',
+  nextAnswer:
+    'El nodo 5. Es el primero tras las tres réplicas en la lista de preferencia, así que es el suplente del nodo 3.',
 };

@@ -19,6 +19,10 @@ export default {
       'Cambio de menú: el nodo 3 escribe «{sushi}» y el simulador le asigna la versión 2.',
       'El nodo 3 escribió «{sushi}» y avisa al 2. Gana el número de versión mayor.',
     ],
+    end: [
+      'Cada nodo que tiene «{sushi}» lo reenvía.',
+      'Por azar, la ronda {idle} no sumó a nadie, y tardó {again}. Bastan tres el {three} de las veces.',
+    ],
   },
   question: '¿Cuántas rondas tardará, probablemente, en llegar a todos?',
   options: {
@@ -27,6 +31,7 @@ export default {
     many: '10 o más',
   },
   result: '{rounds}',
+  so: 'Bastan tres el {three} de las veces.',
   why:
     'Cualquier nodo puede escribir, y quien tiene el valor ayuda a difundirlo. El tiempo depende del azar: tres ' +
     'rondas bastaron en el {three} de {runs} ejecuciones.',
@@ -38,4 +43,6 @@ export default {
     'la de un nodo en pausa se numera al reanudarlo. Los nodos no comparten tal contador, así que los escritores ' +
     'independientes necesitan una regla de fusión.',
   next: 'Pulsa Contar y espera a 4 de 4, cinco veces. ¿Cuál es el mínimo de rondas, y el máximo?',
+  nextAnswer:
+    'Suele tardar de 2 a 4 rondas; lo más frecuente son 3. Los destinos se eligen al azar, así que algunos mensajes van a nodos que ya tienen la actualización.',
 };

@@ -50,4 +50,6 @@ export default {
     'configuran varios. Aquí un sondeo tiene dos ayudantes, no usa TCP y el plazo de sospecha es fijo. En el ' +
     '{missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda segundos.',
   next: 'Pulsa Encender para recuperar el nodo 5. ¿Cuánto tardan todos en saberlo?',
+  nextAnswer:
+    'Normalmente, menos de un segundo. Un nodo reiniciado se anuncia y el gossip lo difunde, así que no tiene que vencer ningún plazo.',
 };

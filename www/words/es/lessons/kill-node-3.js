@@ -34,4 +34,6 @@ export default {
     'Los mensajes que acaban en una barra iban al nodo caído. Los demás no saben que ha caído y siguen adelante. ' +
     'Pregunta qué ocurriría si todo tuviera que pasar por el nodo 3.',
   next: '{click} el nodo 2 para apagarlo y pulsa Contar. ¿Le llega el valor al nodo 4?',
+  nextAnswer:
+    'Sí, aunque puede tardar varias rondas. El nodo 1 elige un destino al azar en cada ronda, y una de cada tres veces es el nodo 4.',
 };

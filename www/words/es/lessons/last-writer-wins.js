@@ -38,4 +38,6 @@ export default {
     result: 'B se escribió 2 s después de A. Con el reloj 1 adelantado {value}, ambos guardan {kept}.',
   },
   next: 'Baja el deslizador hasta que B sobreviva. ¿Cuánto se adelanta entonces el reloj 1?',
+  nextAnswer:
+    '1 s en este deslizador. B se escribió 2 s después de A, así que conserva la marca de tiempo mayor mientras el reloj 1 se adelante menos de 2 s.',
 };

@@ -54,4 +54,6 @@ export default {
     result: '{value}: el nodo 1 {fate}. Una caída real se detecta en {detection}.',
   },
   next: 'Lleva el deslizador al menor plazo con el que el nodo 1 conserva su papel.',
+  nextAnswer:
+    '4 s en este deslizador. La partición solo dura 3 s y acaba antes de que nadie sospeche del nodo 1, pero detectar una caída real lleva ahora el doble.',
 };

@@ -47,4 +47,6 @@ export default {
     result: 'Con {value} de pérdidas, el rumor suele omitir {left} de {nodes} nodos. La antientropía llega a todos.',
   },
   next: 'Cuenta varios rumores, de uno en uno. ¿Cuánto varía su alcance? Luego prueba Antientropía.',
+  nextAnswer:
+    'Un rumor suele dejar fuera a algunos de los 16 nodos y puede extinguirse pronto, pues cada nodo para tras cuatro envíos. La antientropía nunca para y llega a los 16.',
 };

@@ -39,4 +39,6 @@ export default {
     '{total}. A diferencia del teléfono roto, los valores se copian tal cual. Dynamo, en cambio, guarda las ' +
     'versiones en conflicto para el cliente.',
   next: 'El nodo 2 ya sumó. Pulsa Contar dos veces y luego Reconectar. ¿Cuál es el total?',
+  nextAnswer:
+    'El total es 5: el nodo 1 ha contado 3, y el nodo 2 ha contado 2. La fusión guarda el máximo de cada nodo, así que nada se pierde ni se cuenta dos veces.',
 };

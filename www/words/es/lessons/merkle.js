@@ -34,4 +34,6 @@ export default {
     'Merkle porque comparan millones de claves que cualquier nodo puede escribir. El hash de la clave decide el ' +
     'grupo de cada entrada, el mismo en ambos nodos. Un grupo vacío tiene el hash 000.',
   next: 'Pulsa Dividir y luego Contar dos veces. ¿Cuántas hojas del nodo 1 cambian?',
+  nextAnswer:
+    'Dos, una por cada clave nueva. Una escritura solo cambia la hoja de su clave y los hashes de encima, así que las otras seis hojas siguen coincidiendo.',
 };

@@ -51,4 +51,6 @@ export default {
     'sistemas lo hacen con éxito. Aun así, su carga crece con el clúster; con gossip es casi constante. De media, ' +
     'un nodo recibe por segundo una petición y una respuesta a la suya.',
   next: 'El maestro está caído. Pulsa Encender: ¿llega ahora el valor del nodo 3?',
+  nextAnswer:
+    'Sí, en unos 2 s. El nodo 3 conserva la actualización y se la entrega al maestro, y los demás la reciben en su siguiente consulta.',
 };

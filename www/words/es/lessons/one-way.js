@@ -48,4 +48,6 @@ export default {
     'TCP. El plazo es fijo, de 4 s: en unas pocas ejecuciones, un nodo se pierde una refutación y declara muerto a ' +
     'uno sano. Por eso Lifeguard, que Consul usa, espera más ante una sospecha sin confirmar.',
   next: 'El nodo 4 está bloqueado y lo dan por muerto. Pulsa Reconectar: ¿basta para que vuelva?',
+  nextAnswer:
+    'No. El nodo 4 y los demás se han declarado muertos mutuamente, y nadie sondea a un nodo muerto, así que tiene que volver a unirse.',
 };

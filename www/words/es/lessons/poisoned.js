@@ -50,4 +50,6 @@ export default {
     'incidente. El receptor descarta un datagrama con la suma errónea, así que se dibuja como un mensaje perdido. ' +
     'El gossip posterior lo compensa.',
   next: 'Otra vez sin verificación: apaga los tres nodos y enciéndelos. ¿Desaparece la versión corrupta?',
+  nextAnswer:
+    'No. Al reiniciarse, un nodo conserva sus datos, así que la versión corrupta vuelve. Solo desaparece si se vacían los tres nodos a la vez.',
 };

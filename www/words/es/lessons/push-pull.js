@@ -65,4 +65,6 @@ export default {
     result: 'Con tamaño {value}, push envía {pushBytes} y pull {pullBytes}. Las peticiones de pull no crecen.',
   },
   next: 'Reduce al mínimo el tamaño con el deslizador. ¿Sigue pull enviando menos que push?',
+  nextAnswer:
+    'No. Con una actualización de 1 byte, pull envía unas 1,6 veces los bytes de push, porque sus peticiones no se reducen con ella.',
 };

@@ -49,4 +49,6 @@ export default {
     'afirmaciones solo viajan adjuntas a pings y acks. memberlist envía además mensajes de gossip aparte, que las ' +
     'difunden más rápido.',
   next: '{openCard} el nodo 3, páusalo y reanúdalo cuando sospechen de él. ¿Qué número tiene ahora?',
+  nextAnswer:
+    'Su número de encarnación pasa de 2 a 3. Solo un número mayor anula la nueva sospecha, que se refiere a la encarnación 2.',
 };

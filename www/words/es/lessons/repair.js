@@ -37,4 +37,6 @@ export default {
     'segundo mensaje también puede llevar datos (Scuttlebutt: van Renesse et al. 2008). Funciona porque cada ' +
     'entrada tiene un solo escritor. Aquí una entrada ocupa 1 kB y solo el nodo 1 inicia intercambios.',
   next: 'Pulsa Dividir, Contar dos veces y luego Reconectar. ¿Qué versión anuncia cada nodo?',
+  nextAnswer:
+    'El resumen del nodo 1 anuncia la versión 9, y el del nodo 2, la 7. Por eso el nodo 1 solo envía las dos entradas nuevas, la 8 y la 9.',
 };

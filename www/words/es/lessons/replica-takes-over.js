@@ -6,6 +6,10 @@ export default {
     'sin respuesta, el maestro 2 sospecha de él.',
   steps: {
     calm: 'El maestro 1 tiene un shard: un tercio de los slots. Si cae, ¿quién asciende a su réplica?',
+    guess: [
+      'El maestro 1 se cae, y el PING del maestro 2 queda sin respuesta.',
+      'Tras 2 s, ambos maestros marcan al nodo 1 como PFAIL: posible fallo. Aún no se lo han dicho.',
+    ],
     report: [
       'Cada PING indica de qué nodos sospecha su emisor.',
       'Los PING llevan las sospechas: el maestro 3 también avisa de PFAIL. Con mayoría, pasa a FAIL.',
@@ -19,9 +23,15 @@ export default {
       'Luego pide el voto a los maestros.',
       'Dos de tres maestros votan al nodo 4, que asume las claves del nodo 1.',
     ],
+    end: [
+      'El mismo relevo otra vez, sin pausas.',
+      'Sospechar del nodo 1 llevó {suspicion}. Luego su réplica esperó y ganó la votación.',
+    ],
   },
+  question: '¿Quién debe confirmar que el nodo 1 está muerto?',
   options: {
     one: 'Un maestro cualquiera',
+    replica: 'La réplica del nodo 1',
     majority: 'La mayoría de los maestros',
     all: 'Todos los nodos vivos',
   },
@@ -56,4 +66,6 @@ export default {
     result: '{value}: el relevo suele llevar {outage}. Un maestro que se pausa 5 s {fate}.',
   },
   next: 'Pulsa Encender para recuperar el nodo 1. ¿Vuelve a ser maestro?',
+  nextAnswer:
+    'No, pasa a ser réplica del nodo 4. Este reclama los mismos slots con una época mayor, un número de versión que sube en cada elección, y gana la mayor.',
 };

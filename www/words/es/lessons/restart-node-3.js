@@ -36,4 +36,6 @@ export default {
     'no exige código de recuperación y sirve también con el disco vacío. Si los nodos dejan de reenviar valores ' +
     'antiguos, el nodo 3 quizá nunca los reciba. Para eso existe la antientropía, tema de la próxima lección.',
   next: 'Pulsa Apagar y Contar. Espera a 3 de 3 y pulsa Encender. ¿A quién pregunta ese nodo?',
+  nextAnswer:
+    'A un nodo al azar, en una ronda como mucho. Los tres tienen la actualización, así que su primer pull funciona, pregunte a quien pregunte.',
 };

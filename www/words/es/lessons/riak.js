@@ -48,4 +48,6 @@ export default {
     'azar; con esta semilla coinciden con los de la inundación. El reparto de las claves se propaga aparte y los ' +
     'valores se comparan con árboles de Merkle.',
   next: 'Pulsa Encender para recuperar el nodo 3. ¿Recibe la actualización que se perdió?',
+  nextAnswer:
+    'Sí, normalmente en cosa de un segundo. Un vecino sigue anunciando la actualización con IHAVE, y el nodo 3 la pide con GRAFT.',
 };

@@ -56,4 +56,6 @@ export default {
     'procesos, Riak lo notaría al instante por el cierre de las conexiones. Redis espera el siguiente ping, el plazo ' +
     'y la mayoría: {redis} en total. Riak revisa cada 15 s y desiste tras cuatro revisiones sin mensajes: {riak}.',
   next: 'Esto es Cassandra. {openCard} el nodo 1 y elige Pausar. ¿Cuándo lo dan por muerto?',
+  nextAnswer:
+    'Normalmente, tras 20 a 30 s. Cada nodo decide por su cuenta, cuando el silencio desde el último latido que conoce hace que φ supere el umbral.',
 };

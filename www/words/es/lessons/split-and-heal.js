@@ -38,4 +38,6 @@ export default {
     'Por eso Cassandra, Consul y Riak tienen antientropía. Si los nodos nunca dejaran de reenviar, {never} ' +
     'de 8 dirían {sushi} tras diez rondas, a costa de duplicados sin fin.',
   next: 'La antientropía está activa. Pulsa Dividir y luego Contar. ¿A cuántos nodos llega?',
+  nextAnswer:
+    'Solo a los 4 del lado donde se escribe. La antientropía tampoco cruza una partición, pero llega a los otros 4 tras pulsar Reconectar.',
 };

@@ -27,6 +27,10 @@ export default {
       'Con sondeos, la realimentación hace que la cola se vacíe mucho más tarde.',
       'La cola se vació mucho más tarde, y {victims} nodos sanos (marcados) fueron declarados muertos.',
     ],
+    cure: [
+      'La solución: mantener los sondeos y reiniciar solo un nodo por segundo.',
+      'Con un reinicio por segundo no hay tormenta. La caída de Slack de 2022 inspiró esta lección.',
+    ],
   },
   question: '¿Qué ocurre primero?',
   options: {
@@ -75,4 +79,6 @@ export default {
     result: 'Con {value}/s, una refutación espera hasta {wait} y aún debe difundirse. Declarados muertos: {victims}.',
   },
   next: 'Lleva el deslizador a dos reinicios por segundo. ¿Se declara muerto algún nodo sano?',
+  nextAnswer:
+    'Sí, uno en esta ejecución. Al doble de ritmo, una refutación puede esperar casi 6 s en la cola del servidor y se difunde demasiado tarde.',
 };

@@ -44,4 +44,6 @@ export default {
     'diagrama solo muestra los eventos que llevan al veredicto del nodo 1; los demás también sondean. La semilla ' +
     'se eligió para que el nodo 1 sea el primero.',
   next: '{openCard} el nodo 5 y elige «¿Por qué?». ¿Cómo decidió que el 3 murió?',
+  nextAnswer:
+    'El nodo 1 le dijo que el 3 era sospechoso. No llegó ninguna refutación, así que su propio temporizador venció 4 s después y declaró muerto al nodo 3.',
 };

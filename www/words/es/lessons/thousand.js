@@ -47,4 +47,6 @@ export default {
     result: 'La actualización suele llegar a los {value} nodos en {typical}.',
   },
   next: 'Lleva el deslizador a 100 nodos. ¿Cuántas rondas necesitan?',
+  nextAnswer:
+    'Suelen ser 6 rondas, frente a 10 con 10 000 nodos. Los informados se multiplican en cada ronda, así que diez veces más nodos solo añaden unas 2 rondas.',
 };

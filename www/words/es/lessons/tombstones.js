@@ -37,4 +37,6 @@ export default {
     result: 'El nodo 4 falta 30 s. Si las lápidas duran {value}, {pizza} acaba en {holders} de 4 nodos.',
   },
   next: 'Lleva el deslizador al menor tiempo con el que {pizza} no reaparece.',
+  nextAnswer:
+    '35 s en este deslizador. Una lápida debe durar los 30 s que el nodo 4 pasa caído, más lo que tarde la antientropía en alcanzarlo.',
 };

@@ -50,4 +50,6 @@ export default {
     'réplicas de los maestros 3 a 5 no votan y no se dibujan. Rechazar todas las peticiones es lo ' +
     'predeterminado (cluster-require-full-coverage).',
   next: 'Pausa, pulsa Apagar tres veces y sigue. ¿Pueden dos de cinco maestros elegir a alguien?',
+  nextAnswer:
+    'No. Una réplica necesita los votos de la mayoría de los cinco maestros, es decir, tres, y solo quedan dos.',
 };

@@ -30,4 +30,6 @@ export default {
     'guarda los relojes como dotted version vectors y ejecuta la lectura, la unión y la escritura de la ' +
     'aplicación como una sola petición en el nodo 2.',
   next: 'Pulsa «Añadir al carrito». ¿Qué contador sube, y se sustituye la versión anterior?',
+  nextAnswer:
+    'Sube en uno el contador de la réplica que coordina la escritura. El reloj nuevo incluye todo el fusionado, así que la versión nueva sustituye a la anterior.',
 };

@@ -46,4 +46,6 @@ export default {
     result: 'El fanout {value} suele tardar {typical} y envía {load} mensajes por ronda.',
   },
   next: 'Lleva el deslizador a 12, el cuádruple del fanout 3. ¿Es cuatro veces más rápido?',
+  nextAnswer:
+    'No, solo el doble: 4 rondas en vez de 8, con el cuádruple de mensajes por ronda. Las rondas solo bajan con el logaritmo del fanout.',
 };

@@ -41,4 +41,6 @@ export default {
     result: 'Si cada niño se lo cuenta a {value}, el rumor llega a {reached} de los 15 niños.',
   },
   next: 'Pulsa Contar para lanzar otro rumor. ¿A cuántos de los 15 llega esta vez?',
+  nextAnswer:
+    'Suele llegar a entre 12 y 14, y rara vez a los 15. Cada niño susurra solo dos veces, y a veces a alguien que ya lo sabe.',
 };
