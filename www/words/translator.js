@@ -26,7 +26,8 @@ export function translatorOf(sentences) {
     if (Object.hasOwn(sentences, english)) return sentences[english];
     for (const { pattern, said, before } of patterns) {
       const values = pattern.exec(english)?.slice(1);
-      if (!values) continue;
+      // “Node # is alive” must not match the whole of “Node 1 replies: Node 2 is alive”.
+      if (!values || (before[0] === 'Node ' && values[0].includes(': '))) continue;
       let index = -1;
       return said.replace(/[#~]/g, (hole) => {
         index += 1;

@@ -8,6 +8,7 @@ import { loadTranslation, pairEntries, statusOf, TRANSLATED_LANGUAGES } from '..
 import { COURSE } from '../../../www/lessons/course.js';
 import { filled, wordsOf } from '../../../www/lessons/takes.js';
 import { withFallback } from '../../../www/words/fallback.js';
+import { translatorOf } from '../../../www/words/translator.js';
 import { AVAILABLE_LANGUAGES, LANGUAGES, speak, words } from '../../../www/words/words.js';
 import { LONGEST } from '../lessons/check.js';
 import { loadEngine } from '../lessons/engine.js';
@@ -86,6 +87,17 @@ test("every source of the engine's text yields some, and what a table lacks is l
   const [first, ...rest] = untranslated(sources, {});
   assert.equal(rest.length + 1, new Set(sources.flatMap(({ texts }) => texts)).size);
   assert.ok(untranslated(sources, { [first.english]: 'Text' }).every(({ english }) => english !== first.english));
+});
+
+test('a reply that begins with a node is translated within its log line', () => {
+  const translate = translatorOf({
+    'Node # replies: #': 'Knoten # antwortet: #',
+    'Node # is already leaving.': 'Knoten # tritt schon aus.',
+  });
+  assert.equal(
+    translate('Node 1 replies: Node 2 is already leaving.'),
+    'Knoten 1 antwortet: Knoten 2 tritt schon aus.',
+  );
 });
 
 for (const language of TRANSLATED_LANGUAGES) {

@@ -62,8 +62,8 @@ export default {
     seeWhy: 'Zur Erklärung',
     mispredicted: (/** @type {string} */ guess, /** @type {string} */ answer) =>
       `Dein Tipp war „${guess}“, richtig ist aber „${answer}“.`,
-    showAnswer: 'Antwort zeigen',
-    hideAnswer: 'Antwort verbergen',
+    showAnswer: 'Antwort',
+    hideAnswer: 'Verbergen',
     challenge: 'Aufgabe: Schreib es selbst in Python',
     summary: 'Zusammenfassung',
     steps: 'Schritte',

@@ -1,7 +1,7 @@
 /** The Help dialog. */
 
 export const help = {
-  tabs: { basics: 'Grundlagen', keys: 'Tasten', address: 'URL-Parameter', model: 'Funktionsweise' },
+  tabs: { basics: 'Grundlagen', keys: 'Tasten', address: 'URL', model: 'Modell' },
   picture:
     'Jeder Kreis ist ein Knoten, jeder Pfeil eine Nachricht. Klick auf den Titel, um Protokoll, Größe oder Topologie zu ändern.',
   pointing: 'Zeigen und eingreifen',

@@ -34,4 +34,5 @@ export default {
     'ERR Invalid or out of range slot: Nimm Slots von 0 bis 16383, etwa 0-99.',
   'Use either “force” or “takeover”, not both.': 'Nimm entweder „force“ oder „takeover“, nicht beides.',
   '(further output of this call omitted)': '(weitere Ausgabe dieses Aufrufs ausgelassen)',
+  nothing: 'nichts',
 };

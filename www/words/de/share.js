@@ -22,7 +22,7 @@ export default {
     aboutPage: 'Öffnet sich per Doppelklick und braucht kein Netz.',
     asLink: 'Als Link',
     about: (/** @type {number} */ actions, /** @type {number} */ branches, /** @type {string} */ time) =>
-      `Wiederholt diesen Lauf exakt bis ${time}: Einstellungen, Startwert, ${actionCount(actions)}${branches ? ` und ${branchCount(branches)}` : ''}.`,
+      `Wiederholt diesen Lauf exakt bis ${time}: Einstellungen, Seed, ${actionCount(actions)}${branches ? ` und ${branchCount(branches)}` : ''}.`,
     digest: 'Prüfsumme',
     thisRun: (/** @type {string} */ digest) => `Prüfsumme: ${digest}`,
     aboutDigest: 'Eine exakte Wiederholung hat dieselbe.',

@@ -53,7 +53,7 @@ export const whatIf = {
 
   measures: {
     'spread-time': {
-      label: 'Zeit vom Schreiben bis zum letzten Knoten',
+      label: 'Zeit, bis alle es haben',
       less: 'das Update erreicht alle früher',
       more: 'das Update erreicht alle später',
       same: 'der letzte Knoten hört es etwa zur selben Zeit',

@@ -1,7 +1,7 @@
 /** The Help dialog. */
 
 export const help = {
-  tabs: { basics: 'Lo básico', keys: 'Teclas', address: 'Parámetros URL', model: 'Cómo funciona' },
+  tabs: { basics: 'Lo básico', keys: 'Teclas', address: 'URL', model: 'Modelo' },
   picture:
     'Cada círculo es un nodo, y cada flecha, un mensaje. Haz clic en el título para cambiar el protocolo, el tamaño o la topología.',
   pointing: 'Señala y actúa',

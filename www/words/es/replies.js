@@ -35,4 +35,7 @@ export default {
     'ERR Invalid or out of range slot: usa slots de 0 a 16383, por ejemplo 0-99.',
   'Use either “force” or “takeover”, not both.': 'Usa «force» o «takeover», pero no ambos.',
   '(further output of this call omitted)': '(se omite el resto de la salida de esta llamada)',
+  nothing: 'nada',
+  'The cart “#” holds nothing': 'El carrito «#» está vacío',
+  'The cart “#” holds nothing (merged from # versions)': 'El carrito «#» está vacío (fusión de # versiones)',
 };

@@ -8,13 +8,13 @@ const branchCount = (/** @type {number} */ n) => plural(n, { one: '# rama más',
 export default {
   share: {
     titles: {
-      run: 'Compartir esta ejecución',
+      run: 'Compartir',
       step: 'Compartir este paso',
       lesson: 'Compartir esta lección',
       plan: 'Compartir este plan',
     },
     tabs: {
-      send: 'Enviar a la clase',
+      send: 'Para la clase',
       figure: 'Imagen o vídeo',
       data: 'Datos',
     },

@@ -60,7 +60,7 @@ export const whatIf = {
 
   measures: {
     'spread-time': {
-      label: 'Tiempo de la escritura al último nodo',
+      label: 'Tiempo hasta llegar a todos',
       less: 'la actualización llega antes a todos',
       more: 'la actualización llega más tarde a todos',
       same: 'el último nodo se entera casi al mismo tiempo',

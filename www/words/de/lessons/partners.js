@@ -38,5 +38,5 @@ export default {
   },
   next: '{click} zwei weitere Knoten, deren Ausfall den Ring teilt. Prüfe es mit Eingeben.',
   nextAnswer:
-    'Schalte neben jedem toten Knoten einen aus, etwa 5 und 11. Verbindungen überspringen nur einen Knoten: Zwei Zweierlücken teilen den Ring, und das Update bleibt auf seiner Seite.',
+    'Je einen Nachbarn der toten Knoten, etwa 5 und 11. Kanten überspringen nur einen Knoten, also teilen Zweierlücken den Ring, und das Update bleibt stecken.',
 };
