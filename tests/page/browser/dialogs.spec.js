@@ -47,7 +47,8 @@ const DIALOGS = {
     await fromMore(page, 'cluster');
     await press(page, '10');
     await press(page, 'Consul');
-    await page.locator('#cluster table').waitFor();
+    // The table is widest once the advice has added its row.
+    await page.locator('#cluster tbody tr').nth(1).waitFor();
   },
   async classroom(page, text) {
     await page.keyboard.press('h');
@@ -213,7 +214,7 @@ test('Share opens on its first tab, rounds its times, and names the file that it
   await expect(status(page)).toContainText(words.status.down(1));
   await press(page, 'Share');
   await press(page, words.share.copyLink);
-  await expect(page.locator('#share > [aria-live]', { hasText: words.share.copied })).toHaveCount(1);
+  await expect(page.locator('#share > [aria-live]:not(.dialog-announcer)')).toHaveText(words.share.copied);
   await selectTab(page, words.share.tabs.figure);
   await expect(page.getByRole('img', { name: words.share.preview }).locator('canvas')).toBeVisible();
   await expect(page.getByLabel(words.share.from)).toHaveValue('0.12');
