@@ -108,7 +108,7 @@ export class Sentence {
     say(byId('status'), this.#status());
     if (this.#delaysReply(caption.text)) return frameLoop.wake();
     this.#app.session.reader.see(caption.text);
-    this.#show(caption);
+    this.#show(caption.isOfLeftRun ? { ...caption, text: words.compare.ofLeft(caption.text) } : caption);
   }
 
   /** Returns the frame's caption, and tells the stage which message it names. */
@@ -117,18 +117,21 @@ export class Sentence {
     const { hasState, isStory } = sourceOf(app);
     const state = hasState ? storyState(app) : null;
     this.#isStory = isStory;
-    const { scene, text } = chooseCaption(app, state, performance.now() < this.#passing.until ? this.#passing.text : '');
+    const remark = performance.now() < this.#passing.until ? this.#passing.text : '';
+    const { scene, text } = chooseCaption(app, state, remark);
     this.scene = scene;
     const delivery = (text === scene.text && scene.delivery) || null;
     // The stage has been drawn already, and a quiet frame would keep its arrows.
     if (Boolean(delivery) !== Boolean(app.view.delivery)) frameLoop.wake();
     app.view.delivery = delivery;
-    return { text, topic: text === scene.text ? scene.topic : undefined };
+    // From the first action on, what is said of one run may be false of the run beside it.
+    const isOfLeftRun = Boolean(app.beside && text && !remark && app.run.shown.questions?.questions.length);
+    return { text, isOfLeftRun, topic: text === scene.text ? scene.topic : undefined };
   }
 
   /** @param {string} text */
   #delaysReply(text) {
-    const isNewReply = text !== this.#line.text && text === this.scene?.text && currentReply(this.#app) !== undefined;
+    const isNewReply = text !== this.#app.session.reader.text && text === this.scene?.text && currentReply(this.#app) !== undefined;
     this.#replyDueAt = isNewReply ? this.#replyDueAt || performance.now() + REPLY_DELAY_MS : 0;
     return performance.now() < this.#replyDueAt;
   }

@@ -295,6 +295,7 @@ export default {
   },
 
   compare: {
+    ofLeft: (/** @type {string} */ caption) => `Left: ${caption}`,
     leftOnly: (/** @type {string} */ reason) => `Applied on the left only. ${reason}`,
     skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
       `The protocol on the right does not support “${command}”${more > 0 ? ` and ${count(more)} more, so it skips them` : ', so it skips that'}.`,
