@@ -303,7 +303,8 @@ fn side(side: &QuestionSide) -> String {
 /// reported time includes the wait for the other side to stop serving.
 fn takeover(question: &ActionQuestion) -> Option<String> {
     let step = question.steps.iter().find(|step| step.id == StepId::TookOver && !question.sides.is_empty())?;
-    let (node, seconds) = (step.node, (step.at - question.start) / 1e6);
+    let start = question.outage_cause.as_ref().map_or(question.start, |cause| cause.start);
+    let (node, seconds) = (step.node, (step.at - start) / 1e6);
     question.end.filter(|end| *end > step.at && question.outcome.is_none())?;
     Some(format!("Node {node} took over after {seconds:.3} s; the time runs until only one side serves."))
 }
@@ -355,6 +356,10 @@ fn outcome(question: &ActionQuestion) -> String {
             let seconds = (end - question.start) / 1e6;
             format!("The restarts took {seconds:.3} s, with {:.3} s of downtime.", downtime / 1e6)
         }
+        (Some(end), ..) if let Some(cause) = &question.outage_cause => {
+            let fault = Instant::from_micros(cause.start as u64);
+            format!("That took {:.3} s, counted from the fault at {fault}.", (end - cause.start) / 1e6)
+        }
         (Some(end), ..) => format!("That took {:.3} s.", (end - question.start) / 1e6),
         (_, Some(Reason::Unwatched), _) => format!("{verdict}: no live node watches {}.", nodes(&question.unwatched)),
         (_, Some(reason), _) => format!("{verdict}: {}.", because(reason)),
@@ -400,6 +405,9 @@ pub fn because(reason: Reason) -> &'static str {
         Reason::UpdateLost => "no running node has the update",
         Reason::NoLiveNodes => "no node is left to ask",
         Reason::NoReplica => "no running node has the data of one shard",
+        Reason::ReplicaNotSynced => {
+            "a replica has not reached its master since it started, so it does not stand for election"
+        }
         Reason::ReplicaTooOld => {
             "a replica has the data of one shard, but lost its master too long ago to take over automatically"
         }

@@ -43,6 +43,7 @@ pub fn sentence(reason: Reason) -> &'static str {
         Reason::NotStaged => "The leave is not in the claimant’s plan.",
         Reason::Overwritten => "Another write of the key has won.",
         Reason::MasterReplaced => "A master came back empty before it was declared dead.",
+        Reason::ReplicaNotSynced => "A replica has not reached its master since it started.",
         Reason::ReplicaTooOld => "A replica’s data is too old for an automatic failover.",
         Reason::TombstonesExpired => "The tombstones expired while a node still had the value.",
         Reason::FailoverDisabled => "Automatic failover is turned off.",

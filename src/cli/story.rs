@@ -245,7 +245,7 @@ fn why_refused(cause: RefusalCause) -> &'static str {
 fn result(count: &StoryCount) -> String {
     let mut parts = Vec::new();
     for one in &count.takeovers {
-        parts.push(format!("{} {}", takeover(one), duration(count.since, one.at)));
+        parts.push(format!("{} {}", takeover(one), duration(one.since.unwrap_or(count.since), one.at)));
     }
     if count.repaired.count > 0 {
         parts.push(format!("{} caught up", named(&count.repaired)));

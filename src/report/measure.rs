@@ -234,4 +234,6 @@ pub enum Reason {
     TombstonesExpired,
     /// No difference: the real cost is the price of faster links, which the model leaves out.
     PriceNotModeled,
+    /// Never recovers: a shard's replicas have not reached their master since they started, so none stands for election.
+    ReplicaNotSynced,
 }

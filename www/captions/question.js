@@ -55,6 +55,7 @@ const MISSING_NODES = [
   'no-majority',
   'too-few-masters',
   'no-replica',
+  'replica-not-synced',
   'replica-too-old',
   'failover-disabled',
   'update-lost',
@@ -284,18 +285,6 @@ function interruptionOf({ id }, { questions }) {
   return latest?.interrupts && latest.id !== id ? latest : undefined;
 }
 
-/**
- * Returns whether the failover or election in an answer is due to an earlier action than the question's own.
- * @param {ActionQuestion} question
- */
-function hasEarlierCause({ kind, action, subjects, steps, outage_cause: cause }) {
-  if (cause) return true;
-  const change = steps.find(({ id }) => id === 'took-over' || id === 'elected');
-  if (!change || !['service', 'leader'].includes(kind)) return false;
-  if (RECOVERIES.includes(action)) return true;
-  return change.peer > 0 && hasStoppedNodes({ action }) && !subjects.includes(change.peer);
-}
-
 /** @typedef {[phase: string, sentences: string[]]} Caption */
 
 /**
@@ -330,7 +319,7 @@ function answerCaption(app, question) {
   const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
   // After a command that raised no question, the earlier action would read as the one just taken.
   const isOutdated = question.id === shown.questions?.questions[0].id && isCleared({ question }, start + 1);
-  const omitsAction = isEvident || hasEarlierCause(question) || isOutdated;
+  const omitsAction = isEvident || question.has_other_cause || isOutdated;
   const cause =
     repairText(question, shown) ||
     (isAboutRumor(question, shown) && caughtUpText(app.run)) ||

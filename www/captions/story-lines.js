@@ -198,6 +198,20 @@ function stuckResult(tally, facts) {
 }
 
 /**
+ * Takeovers whose outages began together share the time of the last one.
+ * @param {StoryCount} tally
+ */
+function takeoversText({ takeovers, since }) {
+  const say = words.storyLines;
+  const texts = takeovers.map((one, index) =>
+    one.since === takeovers[index + 1]?.since
+      ? say.takeover(one)
+      : say.within(say.takeover(one), durationText(one.at - (one.since ?? since))),
+  );
+  return texts.join(', ');
+}
+
+/**
  * @param {StoryCount} tally
  * @param {StoryAction} action
  * @returns {ResultWords}
@@ -216,8 +230,7 @@ function countResult(tally, action) {
   }
   const facts = factsOf(tally, action.nodes);
   const state = say.states[kind](facts);
-  const last = takeovers.at(-1);
-  const tookOver = last && say.within(takeovers.map(say.takeover).join(', '), durationText(last.at - since));
+  const tookOver = takeoversText(tally);
   if (tally.downtime !== undefined) {
     const parts = [...takeovers.map(say.takeover), say.downtime(durationText(tally.downtime))];
     return { result: parts.join(', '), tone: 'plain' };
@@ -228,7 +241,7 @@ function countResult(tally, action) {
     const isMerged = (tally.merge?.count ?? 0) > 1;
     const answer = isEvident && !isMerged ? say.who(facts) : state;
     return {
-      result: tookOver ?? (at > since ? say.within(answer, timeTaken(tally)) : state),
+      result: tookOver || (at > since ? say.within(answer, timeTaken(tally)) : state),
       tone: accusesLiveNodes({ kind, action: action.action }) ? 'worrying' : 'good',
     };
   }

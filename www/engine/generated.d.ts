@@ -149,6 +149,8 @@ export type ActionQuestion = {
    * stops being the cause at a heal, another partition, or the loss of a master or leader on the majority side.
    */
   outage_cause: OutageCause | null,
+  /** Whether the outage, or the first takeover in `steps`, has another cause than this action. */
+  has_other_cause: boolean,
   /** Whether a node was told to write the update while it was paused, and has not done so. */
   is_unwritten: boolean,
   /** The update's version, if it is a single write of the value that all nodes share. */
@@ -1788,6 +1790,8 @@ export type OfferedSetting = {
 export type OutageCause = {
   /** The kind of action. */
   action: QuestionAction,
+  /** The index of the action's command among the run's commands. */
+  command: number,
   /** The nodes that the action, or its `series`, affected. */
   subjects: Array<NodeId>,
   /** The time of the action, in microseconds. */
@@ -2002,7 +2006,7 @@ export type Questions = {
  *
  * "Never" below means that the awaited event, such as full delivery or the end of an outage, does not happen.
  */
-export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled" | "tombstones-expired" | "price-not-modeled";
+export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled" | "tombstones-expired" | "price-not-modeled" | "replica-not-synced";
 
 /** An error that explains why the input cannot be analyzed. */
 export type Refusal = {
@@ -2639,6 +2643,11 @@ export type Summary = {
 
 /** A node has become leader or master. */
 export type Takeover = {
+  /**
+   * When the wait for it began: the loss of the predecessor, a manual failover, or the repair that made an election
+   * possible. `None` if no command led to it, as under packet loss.
+   */
+  since: number | null,
   /** The time of the takeover. */
   at: number,
   /** The new leader or master. */

@@ -177,7 +177,7 @@ impl Redis {
         if shard().any(|other| other.master == NodeId::NOBODY || may_stand(other)) {
             None
         } else if shard().all(|replica| replica.sync_pending_since.is_some()) {
-            Some(Reason::NoReplica)
+            Some(Reason::ReplicaNotSynced)
         } else {
             Some(if self.config.abstains { Reason::FailoverDisabled } else { Reason::ReplicaTooOld })
         }

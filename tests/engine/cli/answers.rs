@@ -38,7 +38,7 @@ fn replay_logs_an_election_and_the_answer_to_ask() {
     assert!(lab.text("replay kill.gossip --until 60s").contains("is elected leader with 2 of 3 votes"));
 }
 
-/// A replica without a copy of the data may not take over: <https://github.com/redis/redis/issues/13234>.
+/// A replica that has not synced since its restart may not take over: <https://github.com/redis/redis/issues/13234>.
 #[test]
 #[ignore = "slow"]
 fn redis_says_that_it_never_recovered() {
@@ -46,7 +46,7 @@ fn redis_says_that_it_never_recovered() {
     lab.write("case.gossip", "gossip 5; protocol redis; nodes 6; at 20s kill 1,4; at 25s restart 4");
     let table = lab.text("run --scenario case.gossip");
     assert!(table.contains("0 of 3 shards are served") && table.contains("never recovered"), "{table}");
-    assert_eq!(lab.json("run --scenario case.gossip")["question"]["reason"], "no-replica");
+    assert_eq!(lab.json("run --scenario case.gossip")["question"]["reason"], "replica-not-synced");
 }
 
 #[test]

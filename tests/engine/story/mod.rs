@@ -1,6 +1,6 @@
 //! A run's story, the summary of its actions and their results. `snapshots` has examples, `cases` has stories that
-//! were once misleading, `oracle` checks stories against the log, and `stage` checks which action a question is timed
-//! from.
+//! were once misleading, `oracle` checks stories against the log, `outage_causes` checks takeovers against the frames,
+//! and `stage` checks which action a question is timed from.
 
 #[cfg(feature = "cli")]
 mod cases;
@@ -15,6 +15,7 @@ mod merges;
 #[cfg(feature = "cli")]
 mod operators;
 mod oracle;
+mod outage_causes;
 #[cfg(feature = "cli")]
 mod rolling;
 #[cfg(feature = "cli")]

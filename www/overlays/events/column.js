@@ -15,7 +15,7 @@ import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
 import { Furthest } from './furthest.js';
 import { PreviousRun, topicOf } from './previous-run.js';
 import { questionEvents } from './question-events.js';
-import { repeatsCount, resultTime, Story, tellsOf } from './story.js';
+import { beganOutage, repeatsCount, resultTime, Story, tellsOf } from './story.js';
 import { storyList } from './story-list.js';
 
 /** @import { Milestone } from '../../views/milestones.js' */
@@ -51,7 +51,10 @@ export class Column {
 
   /** The moment from which steps are timed. */
   get #start() {
-    return this.story.lines[this.story.current]?.at ?? this.#subject.question?.start ?? 0;
+    const [line, { question }] = [this.story.lines[this.story.current], this.#subject];
+    // A line of several kills has the time of the last one.
+    if (line && question && beganOutage(question, line)) return timedFrom(question);
+    return line?.at ?? question?.start ?? 0;
   }
 
   get #subject() {

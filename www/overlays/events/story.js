@@ -26,6 +26,15 @@ function isRaisedBy({ id, rumor, start }, { event, at }) {
 }
 
 /**
+ * Returns whether a line has the earlier fault from which a question is timed.
+ * @param {ActionQuestion} question
+ * @param {StoryLine} line
+ */
+export function beganOutage({ outage_cause: cause }, { event }) {
+  return cause !== null && event.type === 'action' && event.commands.includes(cause.command);
+}
+
+/**
  * Returns whether a question tells of a line. A later action may have asked the line's question again.
  * @param {ActionQuestion | null} question
  * @param {StoryLine} line
@@ -36,8 +45,7 @@ export function tellsOf(question, line) {
   if (question.outcome === 'timed-out') return isRaisedBy(question, line);
   const { result } = line;
   const hasSameAnswer = result?.type === 'count' && result.kind === question.kind && result.at === question.end;
-  const hasSameOutage = question.outage_cause !== null && timedFrom(question) === line.at;
-  return isRaisedBy(question, line) || hasSameAnswer || hasSameOutage;
+  return isRaisedBy(question, line) || hasSameAnswer || beganOutage(question, line);
 }
 
 /**

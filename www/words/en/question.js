@@ -284,6 +284,7 @@ export const question = {
     'update-lost': 'No live node has the update.',
     'no-live-nodes': 'All nodes are dead.',
     'no-replica': 'A shard stays down: no running node has a current copy.',
+    'replica-not-synced': 'A shard stays down: its replica has not reached the master since it started.',
     'replica-too-old': 'A shard stays down: its replica’s data is too old.',
     'failover-disabled': 'A shard stays down: automatic failover is turned off.',
     overwritten: 'Another write has won over this one.',

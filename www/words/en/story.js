@@ -187,6 +187,7 @@ export const storyLines = {
     'no-majority': 'no majority',
     'too-few-masters': 'too few masters with slots',
     'no-replica': 'no replica',
+    'replica-not-synced': 'replica not synced',
     'replica-too-old': 'replica too old',
     'failover-disabled': 'failover is off',
     'mass-lost': 'weight was lost',

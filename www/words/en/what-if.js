@@ -346,6 +346,7 @@ export const whatIf = {
     'too-large': 'This run is too large to measure.',
     'spread-stopped': 'No node passes it on to the rest.',
     'update-lost': 'No live node has it.',
+    'replica-not-synced': 'A replica has not reached its master since it started, so it does not take over.',
     'replica-too-old': 'A replica’s data is too old for an automatic failover.',
     'failover-disabled': 'Automatic failover is turned off.',
     'no-replica': 'No running node has the data of one shard.',

@@ -24,7 +24,7 @@
 //! | `narrative`, `conclusion` | Read the timeline: the steps of one reaction, and the command line's summary |
 //! | `timeline` | The run's monitor, which holds the current questions and the story |
 //! | `story` | One line per action, with its result |
-//! | `track` | Follows one question over time |
+//! | `track` | Follows each question, and each outage, over time |
 //! | `action` | Decides which question a command raises |
 //! | `check` | Checks whether a topic's condition holds now, and if not, why |
 //! | `model` | The shared terms: topic, poll and sides |

@@ -5,11 +5,12 @@
 
 use super::action::raise::{self, Before, Effect};
 use super::action::raised::{Raised, ends, raised};
-use super::check::{access, failover, rule, spread, store};
+use super::check::{self, access, failover, rule, spread, store};
 use super::model::sides::Sides;
 use super::model::topic::Topic;
 use super::report::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Questions, Reply, StoreView};
 use super::story::{Scene, Story, StoryWriter};
+use super::track::outages::Outages;
 use super::track::question::{Question, RUMOR_ID_OFFSET};
 use super::track::replayed;
 use crate::engine::reports::micros;
@@ -36,6 +37,7 @@ pub(crate) struct Timeline {
     replies: Vec<Reply>,
     sides: Sides,
     has_elections: bool,
+    outages: Outages,
     since_command: rule::SinceCommand,
     /// How many messages had been sent before the latest command.
     sent_before: u64,
@@ -158,6 +160,7 @@ impl Timeline {
         self.story.report(&Scene {
             world,
             sides: &self.sides,
+            outages: &self.outages,
             displayed: &self.questions,
             background: &self.background,
         })
@@ -165,8 +168,8 @@ impl Timeline {
 
     /// Calls `write` on the story, and then drops the background questions that the story no longer needs.
     fn write_story(&mut self, world: &dyn World, write: impl FnOnce(&mut StoryWriter, &Scene<'_>)) {
-        let scene = Scene { world, sides: &self.sides, displayed: &self.questions, background: &self.background };
-        write(&mut self.story, &scene);
+        let Self { sides, outages, questions, background, story, .. } = self;
+        write(story, &Scene { world, sides, outages, displayed: questions, background });
         // A read reopens a copy of its question, which then replaces the original.
         self.background.retain(|question| {
             let is_displayed =
@@ -187,6 +190,18 @@ impl Timeline {
     }
 
     fn prepare(&mut self, world: &dyn World) {
+        if let Some(topic) = raise::failover(world) {
+            let recovery = match check::poll(&topic, world, &self.sides).outlook.state() {
+                // The cluster did recover from the last action, and has been disturbed again without one.
+                QuestionState::Open
+                    if !self.followed().any(|one| one.raised.is_about_outage() && one.end().is_none()) =>
+                {
+                    QuestionState::Answered
+                }
+                state => state,
+            };
+            self.outages.prepare(world, &self.sides, recovery);
+        }
         self.write_story(world, StoryWriter::prepare);
         for (_, question) in &mut self.questions {
             question.clear_if_finished(world, &self.sides);
@@ -195,10 +210,9 @@ impl Timeline {
         let command = &world.commands()[world.acted()].command;
         let described = self.shown().iter().filter(|_| matches!(command, Command::Kill(_) | Command::Restart(..)));
         let reports = Vec::from_iter(described.map(|(id, question)| question.describe(world, &self.sides, *id)));
-        let outage = self.followed().find_map(|question| question.open_outage(world, &self.sides));
         let is_setting = matches!(command, Command::Set(..));
         let stuck_update = if is_setting { self.latest_update(world, QuestionState::Stuck).cloned() } else { None };
-        self.before = Some(Before::new(world, command, &shown, &reports, outage));
+        self.before = Some(Before::new(world, command, &shown, &reports));
         self.stuck_update = stuck_update;
         self.sent_before = world.tally().sent;
         self.replies.clear();
@@ -238,6 +252,7 @@ impl Timeline {
         }
         if let Some(before) = self.before.take() {
             self.raise(world, &before, activity);
+            self.track_outages(world, activity, true);
             self.write_story(world, |story, scene| story.record_command(scene, activity));
         } else {
             if let Some((id, raised)) = replayed::write(world, activity) {
@@ -245,10 +260,31 @@ impl Timeline {
                 self.questions[0].0 = id;
                 self.write_story(world, StoryWriter::record_replayed_write);
             }
+            self.track_outages(world, activity, false);
             self.write_story(world, |story, scene| story.observe(scene, activity));
         }
         self.drop_overwritten(world);
         self.story.needs_every_handler(world) || self.followed().any(Question::needs_every_handler)
+    }
+
+    fn track_outages(&mut self, world: &dyn World, activity: &Activity<'_>, is_command: bool) {
+        // Once every server is down, no node tells of elections, but the ledger still has their seat.
+        if !self.has_elections && !world.has_shards() && self.outages.is_empty() {
+            return;
+        }
+        let latest = self.questions.first_mut().map(|(_, question)| &mut question.raised);
+        let own = latest.filter(|raised| is_command && raised.acted == world.acted());
+        self.outages.observe(world, &self.sides, activity, own);
+        for question in self.questions.iter_mut().map(|(_, question)| question).chain(&mut self.background) {
+            // A leave can cost the quorum some time after its command, and the leader matters more than who has heard.
+            let is_leave = self.has_elections && matches!(question.raised.topic, Topic::Left { .. });
+            if is_leave && self.outages.is_open_since(question.raised.command()) {
+                let raised = Raised { topic: Topic::Leader, ..question.raised.clone() };
+                *question = Question::new(raised, world, &self.sides, None, self.sent_before);
+                question.add_steps(world, activity);
+            }
+            question.read_outages(world, &self.outages);
+        }
     }
 
     /// Drops the earlier question once a resumed node has written an update that replaces it.
@@ -341,6 +377,6 @@ impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for Timeline {
     }
 
     fn size(&self) -> usize {
-        self.followed().map(Question::size).sum::<usize>() + self.story.size()
+        self.followed().map(Question::size).sum::<usize>() + self.story.size() + self.outages.size()
     }
 }

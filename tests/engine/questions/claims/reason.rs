@@ -32,10 +32,12 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
             let faults = ["kill", "partition", "isolate", "cut", "drop", "set loss", "freeze"];
             !state.is_answered(question) && faults.iter().any(|fault| cluster.was_told(fault))
         }
-        // A replica loses its data only if it restarts.
         Reason::NoReplica => {
-            let has_data = |node, slot| state.has_slot(node, slot) && !cluster.was_told(&format!("restart {node}"));
-            shards(&|node, slot| state.owns(node, slot) || has_data(node, slot)) < SHARD_KEYS.len()
+            shards(&|node, slot| state.owns(node, slot) || state.has_slot(node, slot)) < SHARD_KEYS.len()
+        }
+        Reason::ReplicaNotSynced => {
+            let is_synced = |node, slot| state.has_slot(node, slot) && !cluster.was_told(&format!("restart {node}"));
+            shards(&|node, slot| state.owns(node, slot) || is_synced(node, slot)) < SHARD_KEYS.len()
         }
         Reason::ReplicaTooOld => masters() < SHARD_KEYS.len() && shards(&|n, slot| state.has_slot(n, slot)) == 3,
         Reason::MasterReplaced => masters() < SHARD_KEYS.len() && cluster.was_told("empty"),

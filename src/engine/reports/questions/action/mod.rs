@@ -2,7 +2,6 @@
 
 mod link;
 pub(super) mod newcomer;
-pub(super) mod outage;
 pub(super) mod raise;
 pub(super) mod raised;
 mod series;

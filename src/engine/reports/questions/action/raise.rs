@@ -1,6 +1,5 @@
 //! Chooses the question that a command raises, based on the command's effect and the protocol's features.
 
-use super::outage::OpenOutage;
 use super::raised::{Raised, Series, is_update, raised};
 use super::series;
 use crate::engine::reports::questions::check::{self, backlog, merge, obstacles};
@@ -35,7 +34,6 @@ pub(crate) struct Before {
     extensible: Option<Raised>,
     /// Whether an update that is still spreading would stay on display after a kill.
     was_spreading: bool,
-    outage: Option<OpenOutage>,
 }
 
 /// How a command changes which actions are tracked.
@@ -52,13 +50,7 @@ pub(crate) enum Effect {
 impl Before {
     /// Captures the state before `command`. `reports` describes the `shown` questions, and is needed only for a kill or
     /// a restart.
-    pub fn new(
-        world: &dyn World,
-        command: &Command,
-        shown: &[&Raised],
-        reports: &[ActionQuestion],
-        outage: Option<OpenOutage>,
-    ) -> Self {
+    pub fn new(world: &dyn World, command: &Command, shown: &[&Raised], reports: &[ActionQuestion]) -> Self {
         let held_writer = |question: &&Raised| match question.topic {
             Topic::Held { writer, position: None } => Some(writer),
             _ => None,
@@ -95,7 +87,6 @@ impl Before {
             was_spreading: reports.iter().find(|question| question.action != Action::Kill).is_some_and(is_spreading),
             was_disturbed: (may_recover || may_disturb)
                 && failover(world).is_some_and(|topic| !is_answered(world, &topic)),
-            outage,
         }
     }
 
@@ -154,7 +145,7 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
         let was_disturbed = before.was_disturbed;
         let written = &world.tally().order()[before.updates..];
         let has_other_writes = is_update(action) && matches!(&topic, Topic::Updates(all) if all != written);
-        let mut question = Raised {
+        Some(Raised {
             own_writes: has_other_writes.then(|| Topic::Updates(written.to_vec())),
             earliest_end,
             link,
@@ -162,13 +153,8 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
             series,
             interrupts,
             was_disturbed,
-            begins_outage: !was_disturbed,
             ..raised(world, action, subjects, topic)
-        };
-        if let Some(outage) = &before.outage {
-            question.continue_outage(outage);
-        }
-        Some(question)
+        })
     });
     question.map_or(Effect::None, |question| Effect::Raise(question, waiting))
 }
@@ -296,7 +282,7 @@ fn topic(
 }
 
 /// Returns the failover topic if the protocol replaces failed masters or leaders.
-fn failover(world: &dyn World) -> Option<Topic> {
+pub(crate) fn failover(world: &dyn World) -> Option<Topic> {
     if world.has_shards() {
         return Some(Topic::Service(Vec::new()));
     }

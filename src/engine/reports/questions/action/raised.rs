@@ -9,6 +9,7 @@ use crate::engine::reports::questions::report::{
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::time::Instant;
+use std::ops::Range;
 
 /// What to track after a command: the action, the nodes that it affected, and the condition to wait for.
 #[derive(Clone)]
@@ -30,8 +31,6 @@ pub(crate) struct Raised {
     pub interrupts: bool,
     /// Whether a failover or an election was pending just before the command.
     pub was_disturbed: bool,
-    /// Whether an outage, if one follows, is attributed to this action.
-    pub begins_outage: bool,
     /// See [`ActionQuestion::outage_cause`].
     pub outage_cause: Option<OutageCause>,
 }
@@ -53,6 +52,15 @@ impl Raised {
     pub fn key(&self) -> (usize, Instant) {
         (self.acted, self.start)
     }
+
+    /// Returns the index of the question's command as a range, which is empty before the first command.
+    pub fn command(&self) -> Range<usize> {
+        self.acted.saturating_sub(1)..self.acted
+    }
+
+    pub fn is_about_outage(&self) -> bool {
+        matches!(self.topic, Topic::Service(_) | Topic::Leader)
+    }
 }
 
 pub(crate) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
@@ -70,13 +78,16 @@ pub(crate) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, t
         series: Series::default(),
         interrupts: false,
         was_disturbed: false,
-        begins_outage: false,
         outage_cause: None,
     }
 }
 
 pub(crate) fn is_update(action: Action) -> bool {
     matches!(action, Action::Inject | Action::Remove)
+}
+
+pub(crate) fn is_repair(action: Action) -> bool {
+    matches!(action, Action::Restart | Action::Resume | Action::Heal)
 }
 
 pub(crate) fn is_about_process(action: Action) -> bool {

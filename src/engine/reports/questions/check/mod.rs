@@ -9,6 +9,7 @@ pub(super) mod merge;
 pub(super) mod obstacles;
 pub(super) mod partial_cut;
 pub(super) mod rule;
+pub(super) mod seats;
 pub(super) mod spread;
 pub(super) mod staged_leave;
 pub(super) mod store;

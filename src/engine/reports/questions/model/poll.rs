@@ -137,6 +137,7 @@ impl Poll {
             interrupts: false,
             downtime: None,
             outage_cause: None,
+            has_other_cause: false,
             is_unwritten: false,
             version: None,
             writes: self.writes,

@@ -148,6 +148,8 @@ pub struct JoinCommit {
 pub struct OutageCause {
     /// The kind of action.
     pub action: QuestionAction,
+    /// The index of the action's command among the run's commands.
+    pub command: u32,
     /// The nodes that the action, or its `series`, affected.
     pub subjects: Vec<NodeId>,
     /// The time of the action, in microseconds.

@@ -172,6 +172,8 @@ pub struct ActionQuestion {
     /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. A partition
     /// stops being the cause at a heal, another partition, or the loss of a master or leader on the majority side.
     pub outage_cause: Option<OutageCause>,
+    /// Whether the outage, or the first takeover in `steps`, has another cause than this action.
+    pub has_other_cause: bool,
     /// Whether a node was told to write the update while it was paused, and has not done so.
     pub is_unwritten: bool,
     /// The update's version, if it is a single write of the value that all nodes share.

@@ -9,7 +9,6 @@ use crate::engine::reports::questions::track::question::Question;
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
 use crate::protocol::{Needs, NodeId};
-use crate::report::Intent;
 use crate::report::Reason;
 use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Own, Selection};
@@ -24,8 +23,6 @@ pub(super) struct Before {
     requests: usize,
     /// The nodes with a special role. Recorded only before a kill or a pause.
     roles: BTreeMap<NodeId, NodeRole>,
-    /// The leaders or masters. Recorded only before a rolling restart or a leave.
-    incumbents: Vec<NodeId>,
     /// Each node's wall clock. Recorded only before a clock is set.
     clocks: Vec<Instant>,
     refusal: Option<RefusalCause>,
@@ -39,10 +36,6 @@ impl Before {
         match command.decode() {
             Operation::Kill(_) | Operation::Freeze(_) => {
                 before.roles.extend(world.nodes().filter_map(|node| Some((node, role(world, node)?))));
-            }
-            Operation::Rolling(_) => before.incumbents = incumbents(world),
-            Operation::Own(own) if world.intent(&own.deed) == Some(Intent::Leave) => {
-                before.incumbents = incumbents(world);
             }
             Operation::Clock(..) => before.clocks.extend(world.nodes().map(|node| world.wall_clock(node))),
             _ => {}
@@ -67,10 +60,6 @@ fn role(world: &dyn World, node: NodeId) -> Option<NodeRole> {
     (world.leadership(node)?.leader == Some(node)).then_some(NodeRole::Leader)
 }
 
-fn incumbents(world: &dyn World) -> Vec<NodeId> {
-    world.nodes().filter(|node| matches!(role(world, *node), Some(NodeRole::Leader | NodeRole::Master))).collect()
-}
-
 /// The command that has just run.
 pub(super) struct Acted<'a> {
     pub operation: Operation<'a>,
@@ -80,8 +69,6 @@ pub(super) struct Acted<'a> {
     pub nodes: Vec<NodeId>,
     /// The nodes that were given the command to run, in ascending order.
     pub executors: Vec<NodeId>,
-    /// Whether the command is a rolling restart or a leave that includes a leader or master.
-    pub stops_incumbent: bool,
     /// The condition that is tracked because of the command. `None` if there is none, or if the node refused the
     /// command.
     question: Option<&'a Question>,
@@ -112,9 +99,8 @@ impl<'a> Acted<'a> {
         let mut executors = activity.links.executors.clone();
         executors.sort_unstable();
         executors.dedup();
-        let stops_incumbent = before.incumbents.iter().any(|node| nodes.contains(node));
         let count = own.map(|question| count::of(scene, question));
-        Self { operation, requests, nodes, executors, stops_incumbent, question, count }
+        Self { operation, requests, nodes, executors, question, count }
     }
 
     /// Returns the question that the command raised, unless the command is a client request.

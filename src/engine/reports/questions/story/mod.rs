@@ -29,6 +29,7 @@ use super::action::raised::{Raised, is_about_network};
 use super::check::store;
 use super::model::sides::Sides;
 use super::report::{Lookup, QuestionAction, QuestionKind, RollingProgress, StoreWrite};
+use super::track::outages::Outages;
 use super::track::question::Question;
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
@@ -59,6 +60,7 @@ const MAX_WAIT_IN_DETECTION_TIMES: u64 = 5;
 pub(super) struct Scene<'a> {
     pub world: &'a dyn World,
     pub sides: &'a Sides,
+    pub outages: &'a Outages,
     /// The questions that the timeline keeps for display, the latest first.
     pub displayed: &'a [(i32, Question)],
     /// The questions that the timeline keeps only because the story is waiting for their results.
@@ -176,9 +178,10 @@ impl StoryWriter {
             }
         }
 
+        let commands = action.commands[0] as usize..scene.world.acted();
         let line = self.lines.push(scene.world, StoryEvent::Action(action));
         match acted.raised() {
-            Some(raised) if has_own_result => self.watch(scene, Watch::new(line, raised)),
+            Some(raised) if has_own_result => self.watch(scene, Watch::new(line, commands, raised)),
             _ if !acted.requests.is_empty() => self.requests.push((line, acted.requests.clone())),
             _ => self.find_other_result(scene, &acted, line, activity),
         }
@@ -227,7 +230,7 @@ impl StoryWriter {
         }
         self.lines.begin_action(&raised.subjects);
         let line = self.lines.push(scene.world, StoryEvent::Action(action::replayed_write(scene)));
-        self.watch(scene, Watch::new(line, raised));
+        self.watch(scene, Watch::new(line, 0..0, raised));
     }
 
     /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts, share a line if they are
@@ -288,15 +291,16 @@ impl StoryWriter {
     }
 
     fn record_takeover(&mut self, scene: &Scene<'_>, node: NodeId, from: NodeId) {
+        let cause = scene.outages.cause_of_takeover(node);
         let takeover = Takeover {
+            since: cause.map(|cause| micros(cause.at)),
             at: micros(scene.world.now()),
             node,
             replaced: (from != NodeId::NOBODY).then_some(from),
             role: if scene.world.has_shards() { NodeRole::Master } else { NodeRole::Leader },
         };
-        // A forced failover comes before the fault that it answers. Otherwise, the earliest action is the cause.
-        let causes = self.watches.iter_mut().filter(|watch| watch.expects(scene, &takeover));
-        match causes.min_by_key(|watch| !watch.is_forced_failover(scene)) {
+        match cause.and_then(|cause| self.watches.iter_mut().find(|watch| watch.awaits_outage_of(scene, cause.command)))
+        {
             Some(watch) => watch.takeovers.push(takeover),
             None => self.lines.add_takeover(scene.world, takeover),
         }

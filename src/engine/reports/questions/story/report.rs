@@ -259,7 +259,7 @@ pub struct StoryCount {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum StoryEnding {
-    /// The cluster converged, or a manual failover timed out.
+    /// The cluster converged, or a manual failover ended.
     Answered,
     /// The cluster could not converge without another action.
     Stuck,
@@ -272,6 +272,9 @@ pub enum StoryEnding {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Takeover {
+    /// When the wait for it began: the loss of the predecessor, a manual failover, or the repair that made an election
+    /// possible. `None` if no command led to it, as under packet loss.
+    pub since: Option<f64>,
     /// The time of the takeover.
     pub at: f64,
     /// The new leader or master.

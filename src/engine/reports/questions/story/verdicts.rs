@@ -7,9 +7,8 @@
 //! restarts' timeouts.
 
 use super::lines::Lines;
-use super::watch::is_repair;
 use super::{Scene, StoryAction};
-use crate::engine::reports::questions::action::raised::{Raised, is_about_network};
+use crate::engine::reports::questions::action::raised::{Raised, is_about_network, is_repair};
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::report::{QuestionAction as Action, RollingProgress};
 use crate::engine::reports::world::World;

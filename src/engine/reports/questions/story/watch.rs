@@ -3,15 +3,17 @@
 use super::action::Acted;
 use super::lines::Lines;
 use super::{Scene, StoryCount, StoryEnding, StoryEvent, StoryResult, Takeover, count};
-use crate::engine::reports::questions::action::raised::{Raised, is_about_network, is_about_process, is_update};
+use crate::engine::reports::questions::action::raised::{
+    Raised, is_about_network, is_about_process, is_repair, is_update,
+};
 use crate::engine::reports::questions::check::merge;
 use crate::engine::reports::questions::model::topic::Topic;
 use crate::engine::reports::questions::report::{QuestionAction as Action, QuestionKind as Kind};
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Reason;
-use crate::sim::command::{Command, Own};
 use crate::time::Instant;
+use std::ops::Range;
 
 /// The effect of a later command on a line that is waiting for its result.
 #[derive(Clone, Copy)]
@@ -30,6 +32,8 @@ pub(super) enum CommandEffect {
 #[derive(Clone)]
 pub(super) struct Watch {
     pub line: usize,
+    /// The indices of the line's commands.
+    commands: Range<usize>,
     /// The [key](Raised::key) of the action whose result is awaited.
     key: (usize, Instant),
     /// Whether the line's result is already final.
@@ -43,8 +47,8 @@ pub(super) struct Watch {
 }
 
 impl Watch {
-    pub fn new(line: usize, raised: &Raised) -> Self {
-        Self { line, key: raised.key(), is_late: false, takeovers: Vec::new(), answer: None, before: None }
+    pub fn new(line: usize, commands: Range<usize>, raised: &Raised) -> Self {
+        Self { line, commands, key: raised.key(), is_late: false, takeovers: Vec::new(), answer: None, before: None }
     }
 
     pub fn follows(&self, raised: &Raised) -> bool {
@@ -77,7 +81,7 @@ impl Watch {
         }
         if !question.is_answered(world) {
             self.answer = None;
-            return None;
+            return self.promotion(scene);
         }
         if self.answer.is_some() || question.expects_news(world) {
             return None;
@@ -115,40 +119,28 @@ impl Watch {
         }
     }
 
-    /// Returns whether `takeover` is part of this line's result, rather than a separate consequence.
-    pub fn expects(&self, scene: &Scene<'_>, takeover: &Takeover) -> bool {
-        let raised = &scene.question(self).raised;
-        if !raised.is_about_outage() || self.is_late || self.answer.is_some() {
-            return false;
-        }
-        // Only the first takeover from a node follows from its loss. Later ones have causes of their own.
-        if self.takeovers.iter().any(|earlier| earlier.replaced == takeover.replaced) {
-            return false;
-        }
-        let is_subject = |node: NodeId| raised.subjects.contains(&node);
-        let is_cut_off = |node: NodeId| scene.sides.side(node) != scene.sides.side(takeover.node);
-        match raised.action {
-            Action::Kill | Action::Pause | Action::Leave | Action::Rolling => takeover.replaced.is_some_and(is_subject),
-            Action::Partition | Action::Isolate | Action::Cut => takeover.replaced.is_some_and(is_cut_off),
-            Action::Failover => is_subject(takeover.node),
-            // After a restart, resume or heal, a takeover counts only if the outage would not have ended by itself.
-            action if is_repair(action) => raised.was_disturbed && raised.outage_cause.is_none(),
-            _ => false,
-        }
+    /// Returns whether this line has `command`, and can still report the end of the outage that is timed from it.
+    pub fn awaits_outage_of(&self, scene: &Scene<'_>, command: usize) -> bool {
+        self.commands.contains(&command) && self.is_about_outage(scene) && !self.is_late && self.answer.is_none()
+    }
+
+    fn has_promoted_all(&self, raised: &Raised) -> bool {
+        raised.action == Action::Failover && self.takeovers.len() == raised.subjects.len()
+    }
+
+    /// Returns the result of a manual failover that has promoted all of its replicas, while another shard is down.
+    /// That outage has a line of its own.
+    fn promotion(&self, scene: &Scene<'_>) -> Option<StoryCount> {
+        let (last, raised) = (self.takeovers.last()?, &scene.question(self).raised);
+        let is_done = self.has_promoted_all(raised) && scene.outages.is_open_since(0..scene.world.acted());
+        let ending = StoryEnding::Answered;
+        is_done.then(|| StoryCount { ending, at: last.at, reason: None, waiting: None, ..self.count(scene) })
     }
 
     /// Returns whether the action is a manual failover at `node` that has promoted no replica yet.
     pub fn awaits_promotion(&self, scene: &Scene<'_>, node: NodeId) -> bool {
         let raised = &scene.question(self).raised;
         raised.action == Action::Failover && self.takeovers.is_empty() && raised.subjects.contains(&node)
-    }
-
-    /// Returns whether the action is a manual failover that works without the master's help.
-    pub fn is_forced_failover(&self, scene: &Scene<'_>) -> bool {
-        let raised = &scene.question(self).raised;
-        let is_forced = |own: &Own| own.deed == "takeover" || !own.words.is_empty();
-        raised.action == Action::Failover
-            && matches!(&scene.world.commands()[raised.acted - 1].command, Command::Own(own) if is_forced(own))
     }
 
     /// Returns whether the action should be listed without a result because `node` has stopped.
@@ -175,7 +167,25 @@ impl Watch {
             // Under a merge rule, a fault asks about all writes, but their own lines already tell how they fare. A
             // repair needs a result of its own, because it ends the lines of the writes that were stuck.
             (Topic::Updates(all), Topic::Updates(own)) if !is_repair(new.action) => all.ends_with(own),
+            // Each shard's outage is the result of its own fault.
+            (Topic::Service(_), _) if !self.is_late && scene.outages.is_open_since(new.command()) => false,
             (new, old) => new == old,
+        }
+    }
+
+    fn has_open_outage(&self, scene: &Scene<'_>) -> bool {
+        scene.outages.is_open_since(self.commands.clone())
+    }
+
+    /// Returns whether this line must end now, because it would otherwise time the outage of another action.
+    fn gives_way_to(&self, scene: &Scene<'_>, new: &Raised) -> bool {
+        let old = &scene.question(self).raised;
+        let takes_holder = scene.outages.is_open_since(new.command());
+        let disturbs = takes_holder || new.outage_cause.is_some() || scene.outages.is_begun_by(new);
+        match old.action {
+            Action::Rolling => disturbs,
+            Action::Failover => disturbs && self.has_promoted_all(old),
+            _ => takes_holder && !self.has_open_outage(scene),
         }
     }
 
@@ -211,9 +221,7 @@ impl Watch {
                 // An overwritten value that was on its way goes on spreading, so its count would mislead.
                 return if is_write && !was_stuck { CommandEffect::Discard } else { CommandEffect::Freeze };
             }
-            // An outage that another action begins is timed on that action's line, not by the length of the restarts.
-            let begins_outage = new.first_fault().is_some() || acted.stops_incumbent && new.is_about_outage();
-            if old.action == Action::Rolling && old.is_about_outage() && begins_outage {
+            if old.is_about_outage() && new.is_about_outage() && self.gives_way_to(scene, new) {
                 return CommandEffect::Freeze;
             }
             let is_same = new.topic == old.topic || was_stuck && new.topic.replaces(&old.topic);
@@ -222,8 +230,9 @@ impl Watch {
                 return CommandEffect::Freeze;
             }
             // Freeze the result if the new action undoes the old one or hides its news. An update that is still tracked
-            // is exempt from undoing, because it goes on spreading.
-            if undoes(new, old) && !(is_write && is_same) || hides_news(scene, new, old) {
+            // goes on spreading, and a restarted leader has still lost its seat, so neither is undone.
+            let goes_on = is_write && is_same || is_about_process(old.action) && self.has_open_outage(scene);
+            if undoes(new, old) && !goes_on || hides_news(scene, new, old) {
                 return CommandEffect::Freeze;
             }
         }
@@ -233,10 +242,6 @@ impl Watch {
         // Keep watching an outage that is stuck, or each further fault would report it again.
         if is_write || old.is_about_outage() && is_stuck { CommandEffect::Defer } else { CommandEffect::Freeze }
     }
-}
-
-pub(super) fn is_repair(action: Action) -> bool {
-    matches!(action, Action::Restart | Action::Resume | Action::Heal)
 }
 
 /// Returns whether a new write keeps its writer's earlier one, as in a set or a counter.

@@ -1,10 +1,11 @@
-//! Follows one question over time. Start with [`question`], which the other modules serve.
+//! Follows questions and [`outages`] over time. Start with [`question`], which the other modules serve.
 
 mod accusers;
 mod awareness;
+mod downtime;
 pub(super) mod gains;
-mod incumbents;
 pub(super) mod introductions;
+pub(super) mod outages;
 pub(super) mod question;
 mod record;
 pub(super) mod replayed;

@@ -3,16 +3,16 @@
 
 use super::accusers::{self, Accusers};
 use super::awareness::{self, InformedNodes};
-use super::incumbents::Incumbents;
+use super::downtime::Downtime;
 use super::introductions::Introductions;
+use super::outages::Outages;
 use super::record::RecordWriter;
 use super::round_errors::RoundErrors;
 use super::staged_join::FrozenTransfers;
 use super::stopwatch::Stopwatch;
 use super::tracker::{Finding, Tracker};
 use super::{replayed, steps};
-use crate::engine::reports::questions::action::outage::OpenOutage;
-use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::action::raised::{Raised, is_repair};
 use crate::engine::reports::questions::check::{failover, membership, merge, partial_cut, spread, store};
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::model::sides::Sides;
@@ -53,7 +53,9 @@ pub(crate) struct Question {
     steps: Vec<QuestionStep>,
     informed: Option<InformedNodes>,
     accusers: Option<Accusers>,
-    incumbents: Option<Incumbents>,
+    downtime: Option<Downtime>,
+    /// Whether the action caused the first takeover, once there has been one.
+    caused_takeover: Option<bool>,
     pub introductions: Introductions,
     /// Whether the tracked condition already held before the action. The end time cannot tell, because a resumed node
     /// handles its inbox in zero simulated time.
@@ -91,7 +93,8 @@ impl Question {
         let held_before = poll.outlook == Outlook::Answered && !is_restored;
         let mut question = Self {
             accusers: Accusers::new(&raised, world),
-            incumbents: Incumbents::new(&raised, world, &poll),
+            downtime: Downtime::new(&raised, &poll),
+            caused_takeover: None,
             introductions: Introductions::new(&raised, world),
             raised,
             informed,
@@ -184,11 +187,19 @@ impl Question {
         subjects.iter().copied().filter(|node| !world.is_up(*node) && world.fault(*node).is_some()).collect()
     }
 
-    /// Returns the service outage that is being tracked, unless it is over or cannot end without another action.
-    pub fn open_outage(&self, world: &dyn World, sides: &Sides) -> Option<OpenOutage> {
-        let cause = self.raised.first_fault().filter(|_| self.stopwatch.end().is_none())?;
-        let poll = self.current(world, sides);
-        (poll.outlook.state() == QuestionState::Open).then(|| OpenOutage::new(world, sides, &poll, cause))
+    /// Reads the ledger, after both it and this question have observed an activity.
+    pub fn read_outages(&mut self, world: &dyn World, outages: &Outages) {
+        let raised = &self.raised;
+        // An outage after the answer belongs to a later action.
+        if !raised.is_about_outage() || self.end().is_some_and(|end| end < world.now()) {
+            return;
+        }
+        self.downtime = self.downtime.and_then(|downtime| downtime.updated(raised, world, &self.poll, outages));
+        if let Some((_, cause)) = outages.successors.first() {
+            // Commands at one instant are a single fault.
+            let is_own = cause.is_some_and(|cause| world.commands()[cause.command].at == raised.start);
+            self.caused_takeover.get_or_insert(is_own && !is_repair(raised.action));
+        }
     }
 
     fn is_action_under_way(&self, world: &dyn World) -> bool {
@@ -275,13 +286,6 @@ impl Question {
             self.stopwatch.discard_answer();
         }
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
-        // An outage after the answer belongs to a later action.
-        if self.stopwatch.end().is_none_or(|end| end == world.now()) {
-            self.incumbents.take_if(|incumbents| incumbents.has_other_cause(&self.raised, world, &self.poll));
-            if let Some(incumbents) = &mut self.incumbents {
-                incumbents.observe(world, &self.poll);
-            }
-        }
         if self.stopwatch.end() == Some(world.now()) && self.final_count().is_none() {
             let awareness = self.awareness(world, sides, &self.poll.answers);
             let uninformed = awareness::uninformed(&self.poll.answers, &awareness);
@@ -389,7 +393,7 @@ impl Question {
 
     /// See [`ActionQuestion::downtime`].
     pub fn downtime(&self, world: &dyn World) -> Option<f64> {
-        let downtime = self.incumbents.as_ref()?.downtime?;
+        let downtime = self.downtime?.total?;
         self.is_answered(world).then_some(downtime.micros() as f64)
     }
 
@@ -399,7 +403,7 @@ impl Question {
         match (&self.raised.topic, self.raised.action) {
             (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
             _ if self.timed_out.is_some() => Some(QuestionOutcome::TimedOut),
-            _ if self.incumbents.is_some() && self.is_answered(world) && self.downtime(world).is_none() => {
+            _ if self.downtime.is_some() && self.is_answered(world) && self.downtime(world).is_none() => {
                 Some(QuestionOutcome::Unaffected)
             }
             _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
@@ -457,6 +461,7 @@ impl Question {
             link: raised.link,
             downtime: self.downtime(world),
             outage_cause: raised.outage_cause.clone(),
+            has_other_cause: raised.outage_cause.is_some() || self.caused_takeover == Some(false),
             merge: merge::describe(world, &spread::updates_of(&raised.topic, world)),
             is_unwritten: spread::is_unwritten(&raised.topic, world),
             version: spread::shared_version(&raised.topic, world),
