@@ -22,5 +22,11 @@ export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(
 
 /** Writes only what differs: most texts stay the same from frame to frame. @param {Element} element @param {string} text */
 export function say(element, text) {
-  if (element.textContent !== text) element.textContent = text;
+  if (element.textContent === text) return;
+  const node = element.firstChild;
+  const hasOnlyText = node?.nodeName === '#text' && !node.nextSibling;
+  // Replacing the node would make Chromium restyle everything that any `:has()` rule could match.
+  // An empty text leaves no node behind.
+  if (hasOnlyText && text) node.nodeValue = text;
+  else element.textContent = text;
 }

@@ -72,7 +72,8 @@ test('a busy cluster renames one node at a time, and the rest on pause', async (
   const unaware = page.locator('.handle', { hasText: words.about.unknowing });
   await page.locator('.handles').evaluate((host) => {
     window.batches = [];
-    new MutationObserver(({ length }) => window.batches.push(length)).observe(host, { childList: true, subtree: true });
+    const observer = new MutationObserver(({ length }) => window.batches.push(length));
+    observer.observe(host, { childList: true, characterData: true, subtree: true });
   });
   await page.keyboard.press('i');
   await expect(status(page)).toContainText('200 of 200 know');
