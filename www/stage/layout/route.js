@@ -154,7 +154,8 @@ function costsBetween(layout, from, to, isArrow) {
   const boxes = [countObstacle(layout), layout.bar, ...tags].filter((box) => !!box);
   return (points, limit) => {
     let [depth, length] = [isArrow ? wallCost(layout, from, to, points) : 0, 0];
-    for (const [k, point] of points.entries()) {
+    for (let k = 0; k < points.length; k += 1) {
+      const point = points[k];
       if (COLLISION_COST * depth > limit) return Infinity;
       for (const i of nodesNear(point.x)) {
         if (i !== from && i !== to) depth += Math.max(0, reach - distance(point, x[i], y[i]));
@@ -192,14 +193,17 @@ function visiblePart(layout, from, to, points) {
 const distance = (point, x, y) => Math.sqrt((point.x - x) ** 2 + (point.y - y) ** 2);
 
 /**
- * Returns a point of a cubic Bézier curve.
+ * Returns a point of a cubic Bézier curve. It unpacks the curve by index, which spares routing an iterator per point.
  * @param {Point[]} curve
  * @param {number} t
  * @returns {Point}
  */
-export function cubicAt([a, b, c, d], t) {
+export function cubicAt({ 0: a, 1: b, 2: c, 3: d }, t) {
   const s = 1 - t;
-  const [i, j, k, l] = [s * s * s, 3 * s * s * t, 3 * s * t * t, t * t * t];
+  const i = s * s * s;
+  const j = 3 * s * s * t;
+  const k = 3 * s * t * t;
+  const l = t * t * t;
   return { x: i * a.x + j * b.x + k * c.x + l * d.x, y: i * a.y + j * b.y + k * c.y + l * d.y };
 }
 
@@ -207,4 +211,9 @@ export function cubicAt([a, b, c, d], t) {
  * @param {Point[]} curve
  * @param {number} count
  */
-export const sampled = (curve, count) => Array.from({ length: count }, (_, i) => cubicAt(curve, i / (count - 1)));
+export function sampled(curve, count) {
+  // One route samples up to hundreds of curves, and `Array.from` is much slower than a loop.
+  const points = [];
+  for (let i = 0; i < count; i += 1) points.push(cubicAt(curve, i / (count - 1)));
+  return points;
+}
