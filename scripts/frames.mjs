@@ -3,7 +3,7 @@
 //   npm run frames [seconds] [part...]      after `cargo xtask build`; $CHROMIUM may name the browser
 //   npm run frames [seconds] base=FOLDER    compares start, frames and clicks with another built checkout
 //
-// Parts are start, idle, scenes, grid, sliders, what-if, engine, members, redis and memory; without any, all are measured.
+// Parts are start, idle, scenes, slowdown, grid, sliders, what-if, engine, members, redis and memory; without any, all are measured.
 //
 // Beside each run stands an empty page, measured before and after on the same machine: where that one is late too, the
 // machine was busy, not the page. The processor time that a frame takes on each thread hardly depends on who else runs.
@@ -20,6 +20,7 @@ import { measureMemory } from './frames/memory.mjs';
 import { KILL_S, measureRedis } from './frames/redis.mjs';
 import { blank, openSpreading, spreadingLink, startUp } from './frames/scenes.mjs';
 import { reportSliders } from './frames/sliders.mjs';
+import { reportSlowdown } from './frames/slowdown.mjs';
 import { threadTimes } from './frames/threads.mjs';
 import { reportWhatIf } from './frames/what-if.mjs';
 
@@ -47,7 +48,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const index = pathToFileURL(`${root}/index.html`).href;
 const browser = await chromium.launch(config.use?.launchOptions);
 /** @type {Record<string, () => Promise<void>>} */
-const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, grid: reportGrid, sliders: () => reportSliders(browser, SCREEN, index), 'what-if': () => reportWhatIf(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
+const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, slowdown: () => reportSlowdown(browser, index, SECONDS), grid: reportGrid, sliders: () => reportSliders(browser, SCREEN, index), 'what-if': () => reportWhatIf(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
 try {
   console.log(`Chromium ${browser.version()}, ${SCREEN.width} by ${SCREEN.height}, software drawing, ${SECONDS} s a scene`);
   const wanted = WORDS.filter((word) => word in PARTS);
