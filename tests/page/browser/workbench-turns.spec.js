@@ -19,6 +19,7 @@ async function openWhatIfOverWorkbench(page, scenario) {
 test('Compare brings the workbench back, and its Close covers no heading', async ({ page }) => {
   await openWhatIfOverWorkbench(page, SWIM);
   await page.keyboard.press('v');
+  await expect(page.getByRole('dialog', { name: words.compare.title })).toBeVisible();
   await expectAccessible(page);
   await press(page, words.compare.both);
   await expect(timeline(page)).toBeVisible();
@@ -49,6 +50,18 @@ test('a found failure brings the workbench back, and stands in its Events tab', 
   await press(page, label('leaveFailure'));
   await expect(page.getByRole('button', { name: label('startSearch'), exact: true })).toBeVisible();
   await expect(timeline(page)).toBeHidden();
+});
+
+test('on a phone, a found failure stays in view, since the Events tab is in a closed sheet', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
+  await press(page, label('findFailure'));
+  await press(page, label('startSearch'));
+  const verdict = page.locator('body > .find-failure li').last();
+  await expect(verdict).toHaveText(/declares node \d dead/);
+  await expect(verdict).toBeVisible();
+  await page.reload();
+  await expect(verdict).toBeVisible();
 });
 
 test('the right column’s tabs share one line, and Why? shows its whole story', async ({ page }) => {

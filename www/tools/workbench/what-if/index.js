@@ -1,6 +1,7 @@
 /** What if…: change a main setting, see the same commands again, and learn what the change gains and costs. */
 import { spreadOf } from '../../../engine/rounds.js';
 import { allows, showsSettings } from '../../../session/allowed.js';
+import { isUpright } from '../../../ui/zoom.js';
 import { shownViews } from '../../../views/stage-views.js';
 import { words } from '../../../words/words.js';
 import { FailureFinder, finderActions } from '../find-failure/finder.js';
@@ -28,7 +29,7 @@ class WhatIf {
   #hadResult = false;
   #neededTimeline = false;
   /** Whether the row was opened only for Find a failure, and so closes with it. */
-  #isForSearch = false;
+  isForSearch = false;
 
   /** @param {App} app */
   constructor(app) {
@@ -54,7 +55,7 @@ class WhatIf {
   show(isOpen, { keepsFailure = false } = {}) {
     if (isOpen === this.row.isOpen) return;
     this.row.show(isOpen);
-    this.#isForSearch = false;
+    this.isForSearch = false;
     this.#setMode(isOpen);
     this.#takeTurns();
     if (isOpen) return;
@@ -74,7 +75,8 @@ class WhatIf {
 
   /** A comparison or a failure that has just begun brings a waiting workbench back, for its timeline. */
   #yieldToTimeline() {
-    const needsTimeline = this.#app.session.modes.has('compare') || this.#showsFailure;
+    // On a phone, the workbench would hide the failure's steps in a closed sheet.
+    const needsTimeline = this.#app.session.modes.has('compare') || (this.#showsFailure && !isUpright());
     const isNew = needsTimeline && !this.#neededTimeline;
     this.#neededTimeline = needsTimeline;
     if (isNew && isWaiting(this.#app)) this.show(false, { keepsFailure: true });
@@ -88,17 +90,18 @@ class WhatIf {
   /** Opens Find a failure. From the More menu, it first has to make room. */
   openSearch() {
     const app = this.#app;
-    if (!this.row.isOpen) {
+    const wasClosed = !this.row.isOpen;
+    if (wasClosed) {
       app.press('closeWhy');
       if (app.gate.can('showCluster')) app.press('showCluster');
       this.show(true);
-      this.#isForSearch = true;
     }
+    this.isForSearch = wasClosed;
     this.finder.open();
   }
 
   closeSearch() {
-    if (this.#isForSearch && !this.experiment.change) this.show(false);
+    if (this.isForSearch) this.show(false);
     else this.finder.close();
   }
 
@@ -195,7 +198,7 @@ class WhatIf {
   #updateFinder() {
     const { session } = this.#app;
     const { row, finder } = this;
-    if (finder.isLinked && this.isAvailable && !isVisible(this.#app)) this.show(true);
+    if (finder.isLinked && this.isAvailable && (!isVisible(this.#app) || isUpright())) this.show(true);
     const isWanted = row.isOpen || (session.isIn('free') && this.#showsFailure);
     if (!isWanted && (finder.isOpen || finder.isLinked)) finder.close();
     if (finder.isLinked) finder.explainLinked();
@@ -318,11 +321,18 @@ export default (app) => {
       finder.close();
     },
     remember: () => ({
-      whatIf: { change: experiment.change, canUndo: experiment.canUndo, isOpen: row.isOpen, finder: finder.state },
+      whatIf: {
+        change: experiment.change,
+        canUndo: experiment.canUndo,
+        isOpen: row.isOpen,
+        isForSearch: whatIf.isForSearch,
+        finder: finder.state,
+      },
     }),
     recall({ whatIf: saved }) {
       experiment.reset(saved?.change ?? null, saved?.canUndo);
       whatIf.show(saved?.isOpen ?? false);
+      whatIf.isForSearch = saved?.isForSearch ?? false;
       finder.recall(saved?.finder);
     },
     async command(text) {
