@@ -74,6 +74,15 @@ export function describeSends(scene, node) {
 }
 
 /**
+ * Returns whether the stop rule was changed after the latest write, which then did not spread under the current limit.
+ * @param {Scene} scene
+ */
+function hasNewerRule({ run, frame }) {
+  const latest = run.acts.findLast(({ at, text }) => at <= frame.now && /^(inject|set\s+(k|stop))\s/.test(text));
+  return latest?.verb === 'set';
+}
+
+/**
  * Returns what the line below the nodes says of the stop rule.
  * @param {Scene} scene
  * @returns {{ texts: string[], isLegend?: boolean } | null}
@@ -89,5 +98,6 @@ export function stopRuleLine(scene) {
   if (!isActive && interval !== null) return { texts: say.antiEntropy(`${decimal(interval / 1e6, 3, 0)} s`) };
   const update = scene.frame.watched_name;
   if (update === null) return null;
+  if (!isActive && hasNewerRule(scene)) return { texts: say.spreaders(spreaders, update, null) };
   return { texts: dots ? say.noneLeft(dots.limit) : say.spreaders(spreaders, update, limit) };
 }

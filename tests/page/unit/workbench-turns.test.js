@@ -3,6 +3,7 @@ import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OPENING, openingAt } from '../../../www/session/opening.js';
+import { stopRuleLine } from '../../../www/stage/stop-rule.js';
 import { variablesOf, varied } from '../../../www/tools/compare/variables.js';
 import { wasOpen } from '../../../www/tools/workbench/open.js';
 import { shownViews } from '../../../www/views/stage-views.js';
@@ -93,6 +94,36 @@ test('Find a failure opens from More, and its Close returns to where it began', 
   assert.equal(await onScreen(), 'workbench');
   for (const action of ['whatIf', 'findFailure', 'closeSearch']) await press(action);
   assert.equal(await onScreen(), 'What if');
+});
+
+test('its Close also returns there after an earlier change in What if, or a visit to another run', async () => {
+  await openWorkbench();
+  await press('whatIf');
+  await press('trySetting', 'loss', '10%');
+  for (const action of ['whatIf', 'findFailure', 'closeSearch']) await press(action);
+  assert.equal(await onScreen(), 'workbench');
+
+  await press('findFailure');
+  await app.fresh(scenario('nodes 5'));
+  for (const action of ['closeWhatIf', 'goBack']) await press(action);
+  assert.equal(await onScreen(), 'What if');
+  await press('closeSearch');
+  assert.equal(await onScreen(), 'workbench');
+});
+
+test('a rumor that has died down is not labeled with a limit that was set later', async () => {
+  for (const nodes of [4, 200]) {
+    const commands = 'at 0s inject 1 pizza; at 100s set k 7; at 200s inject 1 sushi';
+    await open(scenario(`nodes ${nodes}; set stop sends; set k 2; ${commands}`));
+    app.session.pause();
+    const limits = [];
+    for (const seconds of [99, 199, 299]) {
+      await app.run.seek(seconds * 1e6);
+      await frame(0);
+      limits.push(/limit: (\d+)/.exec(stopRuleLine(app.stage.scene).texts.join())?.[1]);
+    }
+    assert.deepEqual(limits, ['2', undefined, '7']);
+  }
 });
 
 test('All settings folds its groups, marks a changed one, and unfolds a refusal', async () => {
