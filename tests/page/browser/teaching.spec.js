@@ -29,6 +29,7 @@ test('a run becomes a lesson that plays by remote, offline, in a fresh profile',
   await expect(status(page)).toContainText(words.status.down(1));
   await press(page, 'Lessons');
   await press(page, words.myLessons.fromRun);
+  await expect(page.getByRole('dialog', { name: words.myLessons.fromRun })).toBeVisible();
   await page.getByLabel('Title').fill('Week 3');
   await page.getByLabel(words.myLessons.step(3)).fill('One crash leaves {up} nodes.');
   await page.reload();

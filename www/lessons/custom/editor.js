@@ -40,6 +40,7 @@ export class Editor {
   #dialog = new Dialog('lesson-editor', { isBusy: () => myLessons.unsaved.has(this.#id) });
   #status = el('p', { className: 'error', 'aria-live': 'assertive' });
   #warnings = el('details', { className: 'warnings', hidden: true });
+  #title = '';
   #app;
   #lessons;
   #play;
@@ -67,11 +68,16 @@ export class Editor {
     const isLegacy = ['ideal', 'resend'].includes(this.#app.setup.knobs.tcp);
     const scenario = isLegacy ? shared.scenario : shared.scenario.replace(/^gossip \d+/, 'gossip 6');
     const draft = lessonFromRun({ ...shared, scenario }, { title, speed: run.speed, messages: run.shown.sent });
-    this.open(myLessons.save({ markdown: await withoutRefused(draft, (text) => this.#lessons.loader.load(text)) }));
+    const markdown = await withoutRefused(draft, (text) => this.#lessons.loader.load(text));
+    this.open(myLessons.save({ markdown }), words.myLessons.fromRun);
   }
 
-  /** @param {string} id */
-  open(id) {
+  /**
+   * @param {string} id
+   * @param {string} [title] The dialog's title, which repeats the button that opened it.
+   */
+  open(id, title = words.myLessons.editor) {
+    this.#title = title;
     this.#lessons.loader.prepare();
     this.#id = id;
     this.#markdown = myLessons.get(id)?.markdown ?? '';
@@ -100,7 +106,7 @@ export class Editor {
     // The fields are not redrawn while typing, so their bound values are stale.
     this.#dialog.render({ title: '', body: nothing });
     this.#dialog.render({
-      title: text.editor,
+      title: this.#title,
       body: html`<p class="hint">${text.stored} ${storageMayExpire() ? text.mayExpire : nothing}</p>
         ${this.#warnings}${showsSource ? this.#source() : this.#captions()}`,
       footer: html`${this.#status}${way(text.play, () => this.#start(), 'primary')}
