@@ -1,6 +1,6 @@
 /** What the lessons add for a student without a teacher: a bookmark, explained predictions, and a challenge. */
 import { COURSE } from './course.js';
-import { bookmark, finished, setBookmark, setMistake } from './progress.js';
+import { bookmark, finished, mistakeIn, setBookmark, setMistake } from './progress.js';
 import { wordsOf } from './takes.js';
 
 /** @import { Track } from './track.js' */
@@ -46,15 +46,19 @@ export class SelfStudy {
   }
 
   /**
-   * Opens a lesson at the end of a step. At the bookmark, it keeps the prediction that was made before.
+   * Opens a lesson at the end of a step. At the bookmark, it keeps the prediction that was made before. Finishing
+   * removes the bookmark, so the last step takes the recorded mistake, which a reload must still explain.
    * @param {Track} track
    * @param {number} place
    */
   async openStep(track, place) {
     const saved = bookmark();
     await track.go(place);
-    if (!saved?.guess || saved.lesson !== track.lesson || saved.place !== place || !this.isOn) return;
-    track.guess = saved.guess;
+    const { lesson } = track;
+    const mistake = COURSE.includes(lesson) && place === lesson.steps.length - 1 ? mistakeIn(lesson) : null;
+    const guess = saved?.lesson === lesson && saved.place === place ? saved.guess : mistake;
+    if (!guess || !this.isOn) return;
+    track.guess = guess;
     track.locked = true;
   }
 

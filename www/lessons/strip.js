@@ -53,7 +53,8 @@ function answerButton({ turn }) {
 export function solution(lessons) {
   const { answer, showsAnswer } = lessons.turn;
   if (!answer) return nothing;
-  const text = html`<p dir="auto"><b>${words.lesson.answer}</b> ${answer}${challengeLink(lessons)}</p>`;
+  const label = lessons.turn.hasOtherRun ? words.lesson.originalAnswer : words.lesson.answer;
+  const text = html`<p dir="auto"><b>${label}</b> ${answer}${challengeLink(lessons)}</p>`;
   return html`<div class="lesson-solution" aria-live="polite">${showsAnswer ? text : nothing}</div>`;
 }
 

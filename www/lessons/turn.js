@@ -59,6 +59,13 @@ export class Turn {
     return this.#track && this.isOn ? answerWords(this.#track) : '';
   }
 
+  /** Whether another run or a changed setting has replaced the run that the answer was written for. */
+  get hasOtherRun() {
+    const { run, view } = this.#app;
+    if (this.isAtSlider) return false;
+    return view.turnStart === null || run.acts.slice(view.lessonActs).some(({ verb }) => verb === 'set');
+  }
+
   toggleAnswer() {
     this.showsAnswer = !this.showsAnswer;
     this.#app.refresh();

@@ -40,6 +40,9 @@ test('a student continues on the next visit, has the wrong prediction explained,
   await settled(page, nextKey);
   await jumpToEnd(page);
   await expect(mainButton(page)).toHaveText(words.lesson.seeWhy);
+  await expect(page).toHaveURL(new RegExp(`${stepOf('four-nodes', 'last').hash}$`));
+  await page.reload();
+  await expect(mainButton(page)).toHaveText(words.lesson.seeWhy);
   await expect(page.locator('.lesson-summary')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson-summary')).toContainText(words.lesson.mispredicted(options.some, options.few));

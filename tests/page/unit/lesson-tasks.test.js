@@ -164,3 +164,18 @@ test('leaving another task keeps its run, and lists the lesson’s actions', asy
   await frame();
   assert.match(listedLines().join(), /Healed/);
 });
+
+test('after New run or a changed setting, the answer says which run it is about', async () => {
+  const label = () => document.querySelector('.lesson-solution b').textContent;
+  const lossKnob = () => app.protocol.knobs.find(({ name }) => name === 'loss');
+  for (const change of [() => press('newRun'), () => press('set', lossKnob(), '100%')]) {
+    await beginTask(lessonOf('merge'));
+    pressInLesson(words.lesson.showAnswer);
+    await press('inject');
+    await frame();
+    assert.equal(label(), words.lesson.answer);
+    await change();
+    await frame();
+    assert.equal(label(), words.lesson.originalAnswer);
+  }
+});

@@ -58,6 +58,7 @@ export default {
     lock: 'Lock it in',
     incorrect: 'Incorrect:',
     answer: 'Answer:',
+    originalAnswer: 'Answer for the lesson’s original run:',
     correct: 'Correct:',
     seeWhy: 'See why',
     mispredicted: (/** @type {string} */ guess, /** @type {string} */ answer) =>
