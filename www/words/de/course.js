@@ -58,6 +58,7 @@ export default {
     lock: 'Festlegen',
     incorrect: 'Falsch:',
     answer: 'Antwort:',
+    originalAnswer: 'Antwort für den ursprünglichen Lauf:',
     correct: 'Richtig:',
     seeWhy: 'Zur Erklärung',
     mispredicted: (/** @type {string} */ guess, /** @type {string} */ answer) =>

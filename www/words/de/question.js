@@ -283,6 +283,7 @@ export const question = {
     'update-lost': 'Kein aktiver Knoten hat das Update.',
     'no-live-nodes': 'Alle Knoten sind tot.',
     'no-replica': 'Ein Shard bleibt weg: Kein laufender Knoten hat eine aktuelle Kopie.',
+    'replica-not-synced': 'Ein Shard fällt weiter aus: Seine Replik erreichte den Master seit ihrem Start nie.',
     'replica-too-old': 'Ein Shard bleibt weg: Die Daten seiner Replik sind zu alt.',
     'failover-disabled': 'Ein Shard bleibt weg: Automatisches Failover ist aus.',
     overwritten: 'Ein anderer Schreibzugriff hat sich gegen diesen durchgesetzt.',

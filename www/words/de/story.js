@@ -166,6 +166,7 @@ export const storyLines = {
     'no-majority': 'keine Mehrheit',
     'too-few-masters': 'zu wenige Master mit Slots',
     'no-replica': 'keine Replik',
+    'replica-not-synced': 'Replik nicht synchron',
     'replica-too-old': 'Replik zu alt',
     'failover-disabled': 'Failover ist aus',
     'mass-lost': 'Gewicht ging verloren',

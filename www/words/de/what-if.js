@@ -315,6 +315,7 @@ export const whatIf = {
     'too-large': 'Dieser Lauf ist zu groß zum Messen.',
     'spread-stopped': 'Kein Knoten gibt es an die Übrigen weiter.',
     'update-lost': 'Kein aktiver Knoten hat es.',
+    'replica-not-synced': 'Eine Replik hat ihren Master seit ihrem Start nicht erreicht und übernimmt daher nicht.',
     'replica-too-old': 'Die Daten des Replikats sind zu alt für ein automatisches Failover.',
     'failover-disabled': 'Automatisches Failover ist ausgeschaltet.',
     'no-replica': 'Die Daten eines Shards hat kein laufender Knoten.',

@@ -310,6 +310,7 @@ export default {
   },
 
   compare: {
+    ofLeft: (/** @type {string} */ caption) => `Links: ${caption}`,
     leftOnly: (/** @type {string} */ reason) => `Nur links ausgeführt. ${reason}`,
     skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
       `Das rechte Protokoll überspringt, was es nicht unterstützt: „${command}“${more > 0 ? ` und ${plural(more, { one: '# weiteren Befehl', other: '# weitere Befehle' })}` : ''}.`,

@@ -58,6 +58,7 @@ export default {
     lock: 'Confirmar',
     incorrect: 'Incorrecto:',
     answer: 'Respuesta:',
+    originalAnswer: 'Respuesta para la ejecución original:',
     correct: 'Correcto:',
     seeWhy: 'Ver por qué',
     mispredicted: (/** @type {string} */ guess, /** @type {string} */ answer) =>

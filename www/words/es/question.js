@@ -295,6 +295,7 @@ export const question = {
     'update-lost': 'Ningún nodo activo tiene la actualización.',
     'no-live-nodes': 'Todos los nodos están muertos.',
     'no-replica': 'Un shard sigue caído: ningún nodo activo tiene una copia al día.',
+    'replica-not-synced': 'Un shard sigue caído: su réplica no contactó con el maestro desde que arrancó.',
     'replica-too-old': 'Un shard sigue caído: su réplica está demasiado atrasada.',
     'failover-disabled': 'Un shard sigue caído: el failover automático está desactivado.',
     overwritten: 'Otra escritura se impuso a esta.',

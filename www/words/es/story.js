@@ -180,6 +180,7 @@ export const storyLines = {
     'no-majority': 'sin mayoría',
     'too-few-masters': 'faltan maestros con slots',
     'no-replica': 'sin réplica',
+    'replica-not-synced': 'réplica sin sincronizar',
     'replica-too-old': 'réplica demasiado antigua',
     'failover-disabled': 'relevo desactivado',
     'mass-lost': 'se perdió peso',

@@ -321,6 +321,7 @@ export const whatIf = {
     'too-large': 'Esta ejecución es demasiado grande para medirla.',
     'spread-stopped': 'Ningún nodo la transmite al resto.',
     'update-lost': 'Ningún nodo activo la tiene.',
+    'replica-not-synced': 'Una réplica no ha contactado con su maestro desde que arrancó, así que no lo releva.',
     'replica-too-old': 'Los datos de la réplica son demasiado antiguos para un failover automático.',
     'failover-disabled': 'El failover automático está desactivado.',
     'no-replica': 'Ningún nodo activo tiene los datos de uno de los shards.',

@@ -303,6 +303,7 @@ export default {
   },
 
   compare: {
+    ofLeft: (/** @type {string} */ caption) => `Izquierda: ${caption}`,
     leftOnly: (/** @type {string} */ reason) => `Solo se aplicó a la izquierda. ${reason}`,
     skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
       `El protocolo de la derecha no admite «${command}»${more > 0 ? ` ni ${count(more)} más, así que los omite` : ', así que lo omite'}.`,
