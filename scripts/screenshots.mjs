@@ -21,6 +21,8 @@ import { addLabels } from './screenshot-labels.mjs';
 const PAGE = new URL('../www/dist/gossip-workshop.html', import.meta.url).href;
 const GOSSIP_NODE = fileURLToPath(new URL('../target/optimized/gossip-node', import.meta.url));
 const VIEWPORT = { width: 1366, height: 768 };
+/** Has room for the whole starter program. */
+const EDITOR_VIEWPORT = { width: 1600, height: 900 };
 const SCREEN_SCALE = 1;
 const GUIDE_SCALE = 0.6;
 const THUMBNAIL_SCALE = 0.35;
@@ -153,6 +155,7 @@ const SCREENS = {
     await page.locator('#views [data-view=sequence]').waitFor();
   },
   async 'images/editor'(page) {
+    await page.setViewportSize(EDITOR_VIEWPORT);
     await openFailedTest(page);
     const timeline = page.getByRole('slider', { name: words.timeline.name });
     const sentAt = Number(await timeline.inputValue());
@@ -240,7 +243,7 @@ async function savePicture(page, name, scale) {
   const format = name === 'page' ? 'png' : 'webp';
   const devtools = await page.context().newCDPSession(page);
   const crop = name in CROPS ? await boxAround(page, CROPS[name]) : null;
-  const clip = { x: 0, y: 0, ...VIEWPORT, ...crop, scale };
+  const clip = { x: 0, y: 0, ...(page.viewportSize() ?? VIEWPORT), ...crop, scale };
   const { data } = await devtools.send('Page.captureScreenshot', { format, quality: 85, clip });
   await writeFile(new URL(`../docs/${name}.${format}`, import.meta.url), data, 'base64');
 }
