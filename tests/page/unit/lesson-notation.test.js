@@ -36,12 +36,12 @@ test('no character of a formula vanishes', async () => {
     [raw`a_ix_i + p_iN + \sum_if(i)`, 'aᵢxᵢ + pᵢN + ∑ᵢf(i)'],
     [raw`\text{time_to_live}`, 'time_to_live'],
     [raw`x\_{t+1} + R\\\_1`, 'xₜ₊₁ + R_1'],
-    [raw`x \in {\mathbb R}, y = {\frac 1 2}n`, 'x ∈ R, y = 1/2 n'],
-    [raw`\frac{1}{2}\frac{3}{4} + e^\frac{1}{2}x`, '1/2 3/4 + e^(1/2)x'],
+    [raw`x \in {\mathbb R}, y = {\frac 1 2}n`, 'x ∈ R, y = (1/2)n'],
+    [raw`\frac{1}{2}\frac{3}{4} + e^\frac{1}{2}x`, '(1/2)(3/4) + e^(1/2)x'],
     [raw`S = {}, S \cup {p}, {q} \cap S`, 'S = {}, S ∪ {p}, {q} ∩ S'],
     [raw`{x \mid x > 0}`, '{x | x > 0}'],
     [raw`y = {x}^2 + \log{n}`, 'y = x² + log n'],
-    [raw`2^{m}n + \frac{1}{2}\lambda`, '2^m n + 1/2 λ'],
+    [raw`2^{m}n + \frac{1}{2}\lambda`, '2^m n + (1/2)λ'],
     [raw`x\\_i = 50\\%`, 'x_i = 50%'],
     [raw`\begin{array}{cc}1 & 2\end{array}`, '1 2'],
     [raw`i \bmod n`, 'i mod n'],
@@ -53,6 +53,26 @@ test('no character of a formula vanishes', async () => {
     assert.equal(lastStep(track), `A | • ${expected} | • End`);
     const texWarnings = warnings(track).filter((text) => text.includes('LaTeX'));
     assert.deepEqual(texWarnings, unknown ? [words.lessonWarnings.tex(unknown)] : [], tex);
+  }
+});
+
+test('a fraction gets parentheses wherever it would merge with its neighbor', async () => {
+  for (const [tex, expected] of [
+    [raw`\frac{1}{k}(1-s)`, '(1/k)(1-s)'],
+    [raw`2\frac{1}{n}`, '2(1/n)'],
+    [raw`\log\frac{n}{2}`, 'log(n/2)'],
+    [raw`\log_2{\frac{n}{2}}`, 'log₂(n/2)'],
+    [raw`\frac1k\left(1-s\right)`, '(1/k)(1-s)'],
+    [raw`\frac1k \ln s`, '(1/k) ln s'],
+    [raw`2\,\textcolor{red}{\dfrac1n}`, '2 (1/n)'],
+    [raw`{\frac12}^k + \frac{n}{2}!`, '(1/2)ᵏ + (n/2)!'],
+    [raw`a/\frac{b}{c}`, 'a/(b/c)'],
+    [raw`\frac{2\frac1n}{\frac{a}{b}}`, '(2(1/n))/(a/b)'],
+    [raw`\frac{1}{n}`, '1/n'],
+    [raw`p = \frac1n + \frac1k \le \frac12, q`, 'p = 1/n + 1/k ≤ 1/2, q'],
+    [raw`\left(1-\frac1n\right)^k + \sqrt{\frac{n}{2}}`, '(1-1/n)ᵏ + √(n/2)'],
+  ]) {
+    assert.equal(lastStep(await slide(`- $${tex}$\n- End`)), `A | • ${expected} | • End`);
   }
 });
 

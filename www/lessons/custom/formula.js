@@ -20,6 +20,11 @@ const ENDS_WITH_SET_OPERATOR = /[=≠←∈∉∪∩∖⊂⊆⊃⊇] *$/;
 const STARTS_WITH_SET_OPERATOR = /^ *\\(cup|cap|setminus|su[bp]set)/;
 /** The invisible word joiner keeps a set such as {informed} from being read as a metric. */
 const OPEN_BRACE = '{\u2060';
+/** Noncharacters that enclose a fraction until its neighbors, which may be outside its group, are known. */
+const FRACTION_START = '\ufdd0';
+const FRACTION_END = '\ufdd1';
+/** Signs that bind less tightly than a fraction's slash. */
+const SEPARATORS = `+-−±=≠<>≤≥≈∼≃≡≪≫∝∈∉→←↦⇒⇔,;:${LINE_BREAK}`;
 
 class Formula {
   /** @type {string[]} */
@@ -85,13 +90,13 @@ class Formula {
   }
 
   /**
-   * Separates a denominator or a script from a factor after it: 2^m n, not 2^mn.
+   * Separates a typed denominator or a script from a factor after it: 2^m n, not 2^mn.
    * @param {string} text
    */
   #separated(text) {
     const [next = ''] = this.#tokens;
     const isFactor = /^([\p{L}\d√]|\\([dt]?frac|math))/u.test(SYMBOLS.get(next.slice(1)) ?? next);
-    return isFactor && /[/^_]/.test(text) && !text.endsWith(')') ? `${text} ` : text;
+    return isFactor && /[/^_]/.test(text) && !text.endsWith(')') && !text.endsWith(FRACTION_END) ? `${text} ` : text;
   }
 
   /**
@@ -119,7 +124,9 @@ class Formula {
    */
   #command(name) {
     const [next = ''] = this.#tokens;
-    if (/^[dt]?frac$/.test(name)) return this.#separated(`${grouped(this.#argument())}/${grouped(this.#argument())}`);
+    if (/^[dt]?frac$/.test(name)) {
+      return `${FRACTION_START}${grouped(this.#argument())}/${grouped(this.#argument())}${FRACTION_END}`;
+    }
     if (name === 'sqrt' && next !== '[') return `√${grouped(this.#argument())}`;
     if (name === 'bmod') return this.#command('mod');
     if (FUNCTION.test(name)) return `\t${name}${next === '{' || next.startsWith('\\') ? '\t' : ''}`;
@@ -150,6 +157,27 @@ class Formula {
 }
 
 /**
+ * Puts parentheses around each fraction that would merge with a neighbor: 2(1/n), but 2 + 1/n.
+ * @param {string} text
+ */
+function groupFractions(text) {
+  // Each part is a character with the spaces after it.
+  const parts = text.split(/(?=[^ \t\u2060])/u);
+  const starts = [];
+  for (const [end, part] of parts.entries()) {
+    if (part[0] === FRACTION_START) starts.push(end);
+    if (part[0] !== FRACTION_END) continue;
+    const start = starts.pop() ?? end;
+    const before = parts[start - 1]?.[0] ?? ' ';
+    const after = parts[end + 1]?.[0] ?? ' ';
+    const standsAlone = `${SEPARATORS} ([{⌈⌊⟨`.includes(before) && `${SEPARATORS} )]}⌉⌋⟩.`.includes(after);
+    parts[start] = standsAlone ? '' : '(';
+    parts[end] = (standsAlone ? '' : ')') + part.slice(1);
+  }
+  return parts.join('');
+}
+
+/**
  * @param {string} typed
  * @param {(command: string) => void} onUnknown Called for each command that has no plain form.
  */
@@ -161,7 +189,7 @@ export function formula(typed, onUnknown) {
     .replace(/\\{2,3}(?=_)|(?<=\d ?)\\\\(?=%)/g, '\\')
     .replace(/(?<=\\\\)\[[\d.]+\w\w\]|\\(left|right)\.|(?<=&=)\{\}|(?<=\\begin\{array\}) *\{[lcr| ]*\}/g, '')
     .replace(/&(lt|gt|amp);/g, (all, name) => entity(name) ?? all);
-  const text = new Formula(tex, onUnknown).read();
+  const text = groupFractions(new Formula(tex, onUnknown).read());
   // A tab stands beside a function's name, where a space is needed only between two letters or digits.
   return text.replace(/(?<=[\p{L}\p{N}])\t+(?=[\p{L}\p{N}])/gu, ' ').replace(/\t|(?<=\{\u2060?|[◇□]) +| (?=\})/g, '');
 }
