@@ -54,7 +54,9 @@ fn assert_agrees(figure: &str, step: usize, (fixed, share): (f64, f64), model: i
              {figure} {real:.2} ± {tolerance:.2}, simulated {simulated:.2}"
         );
         println!("{line}");
-        misses.extend(((simulated - real).abs() > tolerance).then_some(line));
+        // NaN, as from a row with one trial, agrees with nothing.
+        let agrees = (simulated - real).abs() <= tolerance;
+        misses.extend((!agrees).then_some(line));
     }
     assert!(misses.is_empty(), "{misses:#?}");
 }
@@ -83,10 +85,27 @@ fn false_positives_are_as_frequent_as_in_real_clusters() {
     });
 }
 
+/// Checks every row, because recovery from a pause is too fast to tell from an instant one.
+fn assert_recovery_agrees(model: impl Fn(&Cell) -> Vec<f64>) {
+    assert_agrees("recovery", 1, (0.3, 0.05), model);
+}
+
+#[test]
+#[should_panic(expected = "simulated 0.00")]
+fn an_instant_recovery_does_not_agree() {
+    assert_recovery_agrees(|_| vec![0.0]);
+}
+
+#[test]
+#[should_panic(expected = "simulated NaN")]
+fn a_missing_figure_does_not_agree() {
+    assert_recovery_agrees(|_| Vec::new());
+}
+
 #[test]
 #[ignore = "slow"]
 fn clusters_recover_as_fast_as_real_ones() {
-    assert_agrees("recovery", 3, (0.3, 0.05), |cell| {
+    assert_recovery_agrees(|cell| {
         let all = Vec::from_iter(1..=cell.nodes);
         let recovery = |seed| {
             let (text, end) = cluster(cell, seed);

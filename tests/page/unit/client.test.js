@@ -86,7 +86,7 @@ test('a clock that runs into what breaks the engine stops just before', async ()
 
 test('an engine that breaks wherever it stands is given up', async () => {
   const { client } = await opened();
-  for (const _ of [1, 2, 3, 4]) await assert.rejects(client.ask('command', 'burst', 0));
+  for (const _ of [1, 2, 3, 4]) await assert.rejects(client.ask('command', 'burst', 0), { message: 'It broke.' });
   assert.equal(client.broken, true);
 });
 

@@ -23,9 +23,13 @@ test('where the run stood is the last line, which the engine takes for a remark'
   for (const other of [RUN, '# stands at soon, digest 0', '# stands at -1 us, digest 0123456789abcdef']) assert.equal(standingOf(other), null);
 });
 
-test('every cut and every changed sign is refused with a sentence, or gives the same run', async () => {
+test('a truncated link is refused with a sentence, or gives the same run', async () => {
   const hash = `#${await pack(RUN)}`;
   for (let end = '#run='.length; end < hash.length; end += 1) await refusedOrSame(hash.slice(0, end));
+});
+
+test('a link with a changed character is refused with a sentence, or unpacks to some text, which may differ', async () => {
+  const hash = `#${await pack(RUN)}`;
   for (let at = '#run=1.'.length; at < hash.length; at += 1) await refusedOrAnything(`${hash.slice(0, at)}A${hash.slice(at + 1)}`);
 });
 

@@ -238,7 +238,7 @@ test('the logo opens the first screen as a detour, even from a lesson', async ()
 
 test('a bad link or file leaves the run, and is reported unless the user has gone back', async () => {
   const page = await played();
-  await assert.rejects(page.open({ name: 'bad file' }));
+  await assert.rejects(page.open({ name: 'bad file' }), { message: 'bad file' });
   assert.equal(page.history.entries.length, 2);
   const release = page.hold('load slow-bad');
   await page.history.visit('#run=slow-bad');

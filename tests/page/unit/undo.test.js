@@ -131,7 +131,7 @@ test('a new gesture ends redo, a refused one does not, and a script’s command 
   const { run, stack, give } = await open(parse('nodes 4'));
   await give('kill 2');
   await stack.undo();
-  await assert.rejects(give('kill 9'));
+  await assert.rejects(give('kill 9'), { message: /There is no node 9/ });
   assert.deepEqual([stack.nextUndo, stack.nextRedo.texts], [undefined, ['kill 2']]);
   await give('kill 3');
   assert.deepEqual([stack.nextUndo.texts, stack.nextRedo], [['kill 3'], undefined]);

@@ -49,6 +49,6 @@ for (const kind of kindsWith('markdown')) {
 
 test('a Markdown lesson cannot show a view that does not offer it, or name a report that the view does not take', async () => {
   await assert.rejects(lessonWith('view plot'), /plot/);
-  await assert.rejects(lessonWith('view state probe'));
+  await assert.rejects(lessonWith('view state probe'), /Name one or two views/);
   await assert.rejects(lessonWith('view code nonsense'), /nonsense/);
 });
