@@ -383,3 +383,22 @@ test('a node’s card shows its whole explanation in German', async ({ page }) =
   const summary = card(page).locator('> p', { hasText: 'Kein Knoten' });
   expect(await summary.evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThanOrEqual(1);
 });
+
+test('a card takes the number that a command declares, and refuses anything else', async ({ page }) => {
+  await openRun(page, 'protocol push-sum\nnodes 6');
+  await openCard(page, 1);
+  const field = card(page).getByRole('textbox');
+  await expect(field).toBeFocused();
+  for (const text of ['', '-5', ',2', '2.5', '1 000', '4294967296']) {
+    await field.fill(text);
+    await field.press('Enter');
+    await expect(field).toHaveAccessibleDescription('Type a whole number from 0 to 4,294,967,295, in digits only.');
+  }
+  await expectAccessible(page);
+  await field.fill('4294967295');
+  await choose(page, 'Set reading');
+  await openCard(page, 2);
+  await field.fill('0');
+  await field.press('Enter');
+  expect(await commandsOf(page)).toEqual(['read 1 4294967295', 'read 2 0']);
+});

@@ -5,7 +5,7 @@ import { classOf } from '../../engine/frame.js';
 import { receivedRounds } from '../../engine/rounds.js';
 import { rumorIn } from '../../stage/stop-rule.js';
 import { named } from '../../ui/ui.js';
-import { list, translated, words } from '../../words/words.js';
+import { count, list, translated, words } from '../../words/words.js';
 import { factsOf } from './facts.js';
 import { lockOf, offer, offers, shortcutsOf } from './offers.js';
 
@@ -15,6 +15,8 @@ import { lockOf, offer, offers, shortcutsOf } from './offers.js';
 
 /** A longer word would be unreadable in a node. */
 const MAX_WORD_LENGTH = 40;
+/** A command's NUMBER is an unsigned 32-bit integer. */
+const MAX_NUMBER = 2 ** 32 - 1;
 const MAX_TITLE_NODES = 4;
 /** @type {ActionName[]} */
 const SELECTION_ACTIONS = ['inject', 'kill', 'restart', 'partition', 'oneWay', 'join'];
@@ -44,6 +46,32 @@ async function accepts({ client, setup }, command) {
 }
 
 /**
+ * Returns why a text is not a command's NUMBER, or ''. The engine would read “-5” or “,2” as more nodes.
+ * @param {string} text
+ */
+const numberProblem = (text) =>
+  /^\d+$/.test(text) && Number(text) <= MAX_NUMBER ? '' : words.card.number.invalid(count(MAX_NUMBER));
+
+/**
+ * Returns a field for the protocol's command that takes a number, if it declares one.
+ * @param {App} app
+ * @param {number[]} nodes
+ * @returns {Form | false}
+ */
+function numberForm(app, nodes) {
+  const deed = app.protocol.deeds.find(({ usage }) => usage.endsWith(' NODES [NUMBER]'));
+  if (!deed || !offers(app, 'deed')) return false;
+  return {
+    fieldLabel: words.card.number.label,
+    label: deed.label,
+    value: '',
+    isNumeric: true,
+    validate: numberProblem,
+    act: (number) => app.press('deed', deed, nodes, number),
+  };
+}
+
+/**
  * Returns a store's write, or else the injection of a word, if the protocol's updates have words.
  * @param {App} app
  * @param {number[]} nodes
@@ -59,7 +87,10 @@ async function writeForm(app, nodes) {
       choices: items,
       value: items[app.run.acts.filter(({ verb }) => verb === 'put').length % items.length],
       act: (item) => app.press('put', nodes, item),
-      alternative: removal && { label: removal.label, act: (item) => app.press('deed', removal, nodes, item) },
+      alternative: removal && {
+        label: removal.label,
+        act: (item) => app.press('deed', removal, nodes, `item ${item}`),
+      },
     };
   }
   if (!offers(app, 'inject') || app.session.isIn('real') || app.setup.knobs.merge === 'counter') return false;
@@ -139,14 +170,14 @@ export async function nodeCard(app, source, nodes, isSelection) {
   const rule = app.setup.knobs.merge;
   const [description, form, canRemove] = await Promise.all([
     isSingle ? describeNode(app, source, nodes[0]) : describeGroup(nodes),
-    live.length > 0 && writeForm(app, live),
+    live.length > 0 && (numberForm(app, live) || writeForm(app, live)),
     Boolean(rule) && accepts(app, 'remove 1'),
   ]);
   const isCutOff = cuts.one_way.some(
     ([from, to]) => from.length + to.length === shown.nodes && `${from}` === `${nodes}`,
   );
   const cutOff = nodes.length < shown.nodes && on(nodes, 'cutOff', isSingle ? say.cutOff : say.cutOffTogether);
-  const canCompete = form && !form.choices && live.length === 2 && app.nextWord !== '';
+  const canCompete = form && !form.choices && !form.isNumeric && live.length === 2 && app.nextWord !== '';
   return {
     ...description,
     note: lockOf(app),
@@ -154,6 +185,7 @@ export async function nodeCard(app, source, nodes, isSelection) {
     form,
     buttons: [
       !form && on(live, 'inject', say.inject, 'primary'),
+      form && Boolean(form.isNumeric) && on(live, 'inject', say.inject),
       canCompete && on(live, 'inject', say.injectTwo, 'whole'),
       canRemove && on(live, 'remove', say.remove[rule]),
       isSingle && on(live, 'get'),

@@ -123,7 +123,7 @@ export class Popover {
    * @param {Form} form
    * @param {string} problem
    */
-  #form({ fieldLabel, label, value, choices, validate, act, alternative }, problem) {
+  #form({ fieldLabel, label, value, choices, isNumeric, validate, act, alternative }, problem) {
     // A sandboxed frame submits no forms, so this handles the button's click, which Enter also causes.
     const submit = (/** @type {Form['act']} */ use) => (/** @type {Event} */ event) => {
       event.preventDefault();
@@ -138,6 +138,7 @@ export class Popover {
     const field = options
       ? html`<select aria-label=${fieldLabel}>${options}</select>`
       : html`<input value=${value} dir="auto" autocomplete="off" autocapitalize="none" aria-label=${fieldLabel}
+          inputmode=${isNumeric ? 'numeric' : nothing} placeholder=${isNumeric ? fieldLabel : nothing}
           aria-invalid=${problem !== ''} aria-describedby="card-problem" @input=${() => this.#render()}
           @focus=${() => this.#host.querySelector('input')?.select()}>`;
     const second = alternative

@@ -22,6 +22,8 @@ export interface Form {
   label: string;
   value: string;
   choices?: readonly string[];
+  /** Whether the field takes only digits. */
+  isNumeric?: boolean;
   /** Returns why a value cannot be used, or ''. */
   validate?(value: string): string;
   act(value: string): unknown;

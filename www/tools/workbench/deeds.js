@@ -49,7 +49,7 @@ function deedAction(app, find, isMain) {
     can: ({ run }) => run.shown.up > 0 && find() !== undefined,
     name: () => deedName(deed()),
     help: () => deed().help,
-    act: (_, nodes = someone(app, deed().name), item = '') => app.gate.now('deed', deed(), nodes, item),
+    act: (_, nodes = someone(app, deed().name), item = '') => app.gate.now('deed', deed(), nodes, item && `item ${item}`),
   };
 }
 
@@ -92,8 +92,8 @@ export const DEEDS = {
   /** A command of the protocol's own. */
   deed: {
     commands: true,
-    act: (app, /** @type {Deed} */ { name, label }, /** @type {number[]} */ nodes, item = '') =>
-      app.command(`${name} ${namesOf(nodes)}${item && ` item ${item}`}`, words.did.deed(deedName({ name, label }), nodes)),
+    act: (app, /** @type {Deed} */ { name, label }, /** @type {number[]} */ nodes, argument = '') =>
+      app.command(`${name} ${namesOf(nodes)} ${argument}`.trim(), words.did.deed(deedName({ name, label }), nodes)),
   },
   /** Dead nodes start again, with nothing. */
   wipe: { commands: true, act: (app, /** @type {number[]} */ nodes) => app.command(`restart ${namesOf(nodes)} empty`, words.did.wiped(nodes)) },

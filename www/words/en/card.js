@@ -44,6 +44,10 @@ export const card = {
     control: 'A word cannot contain control characters.',
     tooLong: (/** @type {number} */ limit) => `A word can have at most ${limit} characters.`,
   },
+  number: {
+    label: 'Number',
+    invalid: (/** @type {string} */ limit) => `Type a whole number from 0 to ${limit}, in digits only.`,
+  },
   link: {
     cutBoth: 'Cut both ways',
     /** @type {Pair} */
