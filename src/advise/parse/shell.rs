@@ -82,8 +82,11 @@ fn words(line: &str) -> Vec<String> {
         Some(("CMD" | "ENTRYPOINT", rest)) if rest.starts_with('[') => {
             split(&rest.trim_matches(['[', ']']).replace("\",", "\" "))
         }
-        Some(("ENV", rest)) if rest.split(' ').next().is_some_and(|name| !name.contains('=')) => {
-            split(&rest.replacen(' ', "=", 1))
+        Some(("ENV", rest))
+            if let Some((name, value)) = rest.split_once([' ', '\t'])
+                && !name.contains('=') =>
+        {
+            split(&format!("{name}={}", value.trim_start()))
         }
         _ => split(line),
     }

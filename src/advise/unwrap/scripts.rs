@@ -7,9 +7,17 @@ const EXTENSIONS: [&str; 3] = [".sh", ".bash", ".py"];
 /// Words after which the next word is executed.
 const LAUNCHERS: [&str; 9] = ["entrypoint", "--entrypoint", "cmd", "sh", "bash", "-c", "exec", "source", "."];
 /// Commands that may name a script without starting the container with it.
-const OTHER_USES: [&str; 6] = ["copy", "add", "run", "chmod", "chown", "healthcheck"];
+const OTHER_USES: [&str; 4] = ["copy", "add", "chmod", "chown"];
+/// Dockerfile instructions whose commands build the image or check the container.
+const SIDE_INSTRUCTIONS: [&str; 2] = ["run", "healthcheck"];
 /// Parts of key names that mark auxiliary commands, such as health checks, rather than the container's main one.
 const SIDE_KEYS: [&str; 3] = ["probe", "healthcheck", "lifecycle"];
+
+/// Whether `words` are a Dockerfile instruction in which no command starts the container.
+pub fn is_side_instruction(words: &[String]) -> bool {
+    let instruction = words.iter().find(|word| !word.eq_ignore_ascii_case("onbuild"));
+    instruction.is_some_and(|word| SIDE_INSTRUCTIONS.iter().any(|name| name.eq_ignore_ascii_case(word)))
+}
 
 /// Returns the paths of the scripts among a command's `words`. `keys` is the command's key path.
 pub fn started<'a>(words: &'a [String], keys: &[&str]) -> Vec<&'a str> {

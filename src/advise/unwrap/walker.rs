@@ -80,6 +80,8 @@ struct Scope<'a> {
     origin: Origin,
     /// The number of enclosing maps, lists and files.
     depth: usize,
+    /// Whether this is inside a Dockerfile's build step or health check.
+    is_side_instruction: bool,
 }
 
 impl Scope<'_> {
@@ -292,7 +294,15 @@ impl<'a> Walker<'a> {
         } else if !words.is_empty() {
             self.push(&words.join(", "), scope)?;
         }
-        items.iter().filter(|item| item.text().is_none()).try_for_each(|item| self.walk(item, scope.clone()))
+        let mut follows_side_instruction = false;
+        for item in items.iter().filter(|item| item.text().is_none()) {
+            let mut scope = scope.clone();
+            // A heredoc follows its command. Without a target file, as in `RUN <<EOF`, it is part of that command.
+            scope.is_side_instruction |= follows_side_instruction && item.get("").is_some();
+            follows_side_instruction = matches!(item, Tree::Command(words) if scripts::is_side_instruction(words));
+            self.walk(item, scope)?;
+        }
+        Ok(())
     }
 
     fn scalar(&mut self, text: &str, scope: &Scope) -> Result<(), Fault> {
@@ -321,8 +331,9 @@ impl<'a> Walker<'a> {
     }
 
     fn command(&mut self, words: &[String], scope: &Scope) -> Result<(), Fault> {
+        let is_side_instruction = scope.is_side_instruction || scripts::is_side_instruction(words);
         for words in words.split(|word| ["&&", "||", ";", "|", "&"].contains(&word.as_str())) {
-            let mut scope = scope.clone();
+            let mut scope = Scope { is_side_instruction, ..scope.clone() };
             self.launch(programs::from_command(self.programs, words), &mut scope);
             self.input.launches.extend(words.iter().find_map(|word| programs::from_manifest_url(self.programs, word)));
             self.note_scripts(words, &scope);
@@ -342,6 +353,9 @@ impl<'a> Walker<'a> {
     }
 
     fn note_scripts(&mut self, words: &[String], scope: &Scope) {
+        if scope.is_side_instruction {
+            return;
+        }
         let paths = scripts::started(words, &scope.path);
         self.input.scripts.extend(paths.into_iter().map(|path| (path.to_string(), scope.origin)));
     }

@@ -4,6 +4,7 @@
 #[cfg(feature = "cli")]
 mod command_line;
 mod dependencies;
+mod installations;
 mod mentions;
 mod reader;
 

@@ -7,6 +7,8 @@ use crate::advise::unwrap::{Entry, Tool, Version};
 
 /// The keys of Helm values under which `image.tag` or `tag` is the product's own.
 const IMAGE_OWNERS: [&str; 6] = ["values", "valuesObject", "speaker", "alertmanagerSpec", "redisCluster", "global"];
+/// The endings of a release's archive or package. A `.tgz` is usually a Helm chart, which has its own version.
+const ARCHIVE_ENDINGS: [&str; 5] = [".tar.gz", ".tar.xz", ".zip", ".deb", ".rpm"];
 
 impl Matcher<'_> {
     pub fn is_for(&self, tool: Tool) -> bool {
@@ -27,7 +29,8 @@ impl Matcher<'_> {
         self.version_numbers().into_iter().find(|version| self.schema.signature.is_release(*version))
     }
 
-    /// The numbers in the product's image tags, then those in variables and an operator's resource.
+    /// The numbers in the product's image tags, then those in variables and an operator's resource, then the one that
+    /// a script installs.
     fn version_numbers(&self) -> Vec<Version> {
         let name = self.schema.signature.program.name;
         let is_own_tag = |entry: &&Entry| {
@@ -37,8 +40,29 @@ impl Matcher<'_> {
         // Ignore tags if there is a repository: that image was recognized already, or belongs to another program.
         let tags = self.find("*image.tag tag").into_iter().filter(is_own_tag).filter(|_| !self.has("image.repository"));
         let fields = format!("{name}_version Alertmanager:spec.version alertmanagerSpec.version *.serverVersion");
-        let written = self.find(&fields).into_iter().chain(tags).filter_map(|entry| Version::parse(&entry.value));
-        self.launches().filter(|launch| !launch.is_chart).filter_map(|launch| launch.version).chain(written).collect()
+        // A variable such as `consul_version` may be there to pin the chart, which has its own numbers.
+        let chart = self.chart_version();
+        let fields = self.find(&fields).into_iter().filter(|entry| Version::parse(&entry.value) != chart);
+        let written = fields.chain(tags).filter_map(|entry| Version::parse(&entry.value));
+        let images = self.launches().filter(|launch| !launch.is_chart).filter_map(|launch| launch.version);
+        images.chain(written).chain(self.installed_version()).collect()
+    }
+
+    /// The version in the name of a release's archive, or else in a variable such as `CASSANDRA_VERSION`. Returns `None`
+    /// if there are several.
+    fn installed_version(&self) -> Option<Version> {
+        // Beside a chart, the variable may hold the chart's version, and the archive may provide only the client.
+        if self.launches().any(|launch| launch.is_chart) {
+            return None;
+        }
+        let name = self.schema.signature.program.name;
+        let mut versions: Vec<_> = self.words().filter_map(|word| version_in_path(word, name)).collect();
+        if versions.is_empty() {
+            let variables = self.find(&format!("{}_VERSION", name.to_ascii_uppercase()));
+            versions.extend(variables.iter().filter_map(|entry| Version::parse(&entry.value)));
+        }
+        versions.dedup();
+        if let [version] = versions[..] { Some(version) } else { None }
     }
 
     /// The product's version, as written or as it follows from the chart's.
@@ -111,4 +135,16 @@ impl Matcher<'_> {
             self.reading.remarks.extend(names.iter().map(|name| fill(messages::IMAGE_VARIABLE, &[name])));
         }
     }
+}
+
+/// Reads the version from a release's archive, such as `consul_1.6.1_linux_amd64.zip`, or from the directory that it
+/// unpacks to, as in `/opt/apache-cassandra-5.0.2/bin/cassandra`.
+fn version_in_path(path: &str, product: &str) -> Option<Version> {
+    let path = path.trim_end_matches([';', ')', '&']);
+    let archive = ARCHIVE_ENDINGS.iter().find_map(|ending| path.strip_suffix(ending));
+    let release = archive.or_else(|| Some(path.rsplit_once("/bin/")?.0))?;
+    let name = release.rsplit('/').next()?.trim_start_matches("apache-");
+    let number = name.strip_prefix(product)?.strip_prefix(['-', '_'])?.split('_').next()?;
+    // A release has three numbers. A single one is more likely a node's, as in `cassandra-3.tar.gz`.
+    Version::parse(number).filter(|version| version.patch.is_some())
 }
