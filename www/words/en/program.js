@@ -22,6 +22,7 @@ export const program = {
   functions: 'Functions',
   calls: {
     'send(peer, message)': 'sends a message to another node',
+    'random_peer()': 'one other node, at random',
     'random_peers(3)': 'three other nodes, at random',
     me: 'this node’s ID',
     'random()': 'a random number from 0 to 1',
