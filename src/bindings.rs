@@ -27,6 +27,7 @@ use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::registry::{Entry, Registry};
 use crate::settings::{MAX_NODES_ON_PAGE, Setup};
+use crate::sim::command::ambiguity;
 use crate::sim::{legacy, scenario};
 use crate::time::Instant;
 use js_sys::{Array, Float64Array, Object, Reflect, Uint8Array, Uint16Array, Uint32Array};
@@ -109,8 +110,11 @@ pub fn commented_statement(text: &str) -> Option<usize> {
     scenario::commented_statement(text)
 }
 
+/// More would not fit in the page's notice.
+const MAX_RANGE_WARNINGS: usize = 3;
+
 /// Validates a scenario's text. Throws a list of errors, each with its line number. Returns a warning if the scenario's
-/// Python program is missing or will be ignored.
+/// Python program is missing or will be ignored, and warnings for ambiguous commands, one per line.
 #[wasm_bindgen(js_name = checkScenario)]
 pub fn check_scenario(text: &str) -> Result<Option<String>, JsValue> {
     let setup = scenario::read(text).map_err(|problem| refusal(&problem))?;
@@ -119,8 +123,20 @@ pub fn check_scenario(text: &str) -> Result<Option<String>, JsValue> {
         problem.message = format!("Line {}: {problem}", line.map_or(1, |(line, _)| line));
         return Err(to_js(&[problem]));
     }
-    registry().check_scenario(text, &setup).map_err(|error| to_js(&error.problems))?;
-    Ok(scenario::program_warning(text, &setup))
+    let ambiguous = ambiguity::range_warnings(&setup).into_iter().take(MAX_RANGE_WARNINGS);
+    if let Err(mut error) = registry().check_scenario(text, &setup) {
+        // This may explain a node that does not exist.
+        error.problems.extend(ambiguous.map(|warning| Problem::new("command", warning)));
+        return Err(to_js(&error.problems));
+    }
+    let warnings: Vec<_> = scenario::program_warning(text, &setup).into_iter().chain(ambiguous).collect();
+    Ok((!warnings.is_empty()).then(|| warnings.join("\n")))
+}
+
+/// Returns a warning if a command's nodes end in what could be a negative value, as in `read 1 -5`.
+#[wasm_bindgen(js_name = rangeWarning)]
+pub fn range_warning(command: &str) -> Option<String> {
+    ambiguity::range_warning(command)
 }
 
 /// Formats a setup as a scenario's text.

@@ -25,7 +25,7 @@ const RECORDING_LAG: Duration = Duration::from_secs(1);
 /// Runs `gossip-lab replay`.
 pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Result<(), Failure> {
     let source = Source::read(&args.file)?;
-    source.warn_about_program();
+    source.warn();
     super::source::warn_about_ignored_loss([&source.setup]);
     registry.check_scenario(&source.text, &source.setup)?;
     super::topology::note_ignored(registry, [&source.setup]);

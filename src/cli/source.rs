@@ -5,6 +5,7 @@ use super::output::note;
 use crate::knob::Problem;
 use crate::registry::{Problems, Registry};
 use crate::settings::Setup;
+use crate::sim::command::ambiguity;
 use crate::sim::{legacy, scenario};
 use crate::topology::edge_list;
 use std::path::Path;
@@ -55,11 +56,12 @@ impl Source {
         }
     }
 
-    /// Prints a note if the scenario's program is missing or will not run.
-    pub fn warn_about_program(&self) {
+    /// Prints a note if the scenario's program is missing or will not run, and one for each ambiguous command.
+    pub fn warn(&self) {
         if let Some(warning) = scenario::program_warning(&self.text, &self.setup) {
             note(warning);
         }
+        ambiguity::range_warnings(&self.setup).into_iter().for_each(note);
     }
 }
 

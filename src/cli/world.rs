@@ -250,7 +250,7 @@ impl World {
         }
         setup.commands.extend(named_nodes::resolve(&self.at, &setup.topology)?);
         let source = Source { setup, text };
-        source.warn_about_program();
+        source.warn();
         Ok(source)
     }
 

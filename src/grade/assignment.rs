@@ -5,11 +5,13 @@ use super::run::Run;
 use super::{Challenge, Failure, Gap, Plan, Row, explain};
 use crate::protocols::program;
 use crate::registry::Problems;
+use crate::sim::command::ambiguity;
 use crate::sim::scenario;
 use crate::stepper::CallQuery;
 use crate::time::Instant;
 use crate::{dice, text};
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// The cluster sizes that are tried to shrink a failure, and how many seeds each gets.
 const SHRINK_SIZES: [u32; 10] = [2, 3, 4, 5, 6, 8, 12, 20, 50, 100];
@@ -142,9 +144,12 @@ impl From<&Challenge> for Assignment {
 }
 
 impl Assignment {
-    /// Returns a warning for each test that an idle program passes in at least half of its runs.
+    /// Returns a warning for each test that an idle program passes in at least half of its runs, and for each
+    /// ambiguous command.
     pub fn warnings(&self) -> Vec<String> {
-        self.tests.iter().filter_map(Test::warning).collect()
+        let plans = self.tests.iter().map(|test| test.fill(Plan::new(test.nodes, 0, IDLE_PROGRAM)));
+        let ambiguous: BTreeSet<_> = plans.flat_map(|plan| ambiguity::range_warnings(&plan.setup)).collect();
+        self.tests.iter().filter_map(Test::warning).chain(ambiguous).collect()
     }
 }
 

@@ -260,6 +260,7 @@ function workerApi(loadGlue, answersOf, seeker) {
       return glue.parse_scenario(text);
     },
     checkScenario: (text) => glue.checkScenario(text),
+    rangeWarning: (command) => glue.rangeWarning(command),
     commentedStatement: (text) => glue.commentedStatement(text),
     preview: (query, regarded, attached) =>
       previewOf(glue, query, (engine) => {

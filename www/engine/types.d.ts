@@ -256,8 +256,10 @@ export interface Glue extends ClusterGlue {
   fresh_seed(): number;
   parse_scenario(text: string): Setup;
   commentedStatement(text: string): number | undefined;
-  /** Throws the problems of a scenario with their lines. Returns a warning if its program will not run. */
+  /** Throws the problems of a scenario with their lines. Returns its warnings, one per line. */
   checkScenario(text: string): string | undefined;
+  /** Returns a warning if a command's nodes end in what could be a negative value, as in `read 1 -5`. */
+  rangeWarning(command: string): string | undefined;
   scenario_text(setup: Setup): string;
   readEdgeList(text: string, name?: string): { nodes: number; topology: string; named_topology: string; summary: string };
   /** Returns the same run on the current models, without the settings that an old scenario format implied. */
@@ -414,8 +416,10 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   /** Adds the settings that an older scenario format implies to a setup that was stored in its time. */
   asFormat(setup: Setup, format: number): Setup;
   commentedStatement(text: string): number | undefined;
-  /** Throws the problems of a scenario with their lines. Returns a warning if its program will not run. */
+  /** Throws the problems of a scenario with their lines. Returns its warnings, one per line. */
   checkScenario(text: string): string | undefined;
+  /** Returns a warning if a command's nodes end in what could be a negative value, as in `read 1 -5`. */
+  rangeWarning(command: string): string | undefined;
   /** Runs a lesson's script apart from the run on screen. */
   rehearse(script: import('../lessons/types.js').Script): import('../lessons/types.js').Moment[];
   share(): Shared;

@@ -15,6 +15,7 @@
 //! Any other name is a protocol-specific command ([`Deed`](crate::protocol::Deed)), such as `join 5-8 via 1`.
 
 pub(crate) mod aliases;
+pub(crate) mod ambiguity;
 pub(super) mod apply_command;
 mod blocked_udp;
 pub(super) mod control;

@@ -109,3 +109,24 @@ fn a_recording_replays_to_its_end_and_may_be_large() {
     lab.write("large.gossip", lab.read("mail.gossip") + &padding);
     lab.refuses("replay large.gossip", "limit of 4194304 bytes");
 }
+
+#[test]
+fn a_negative_value_that_is_read_as_a_range_gets_a_warning() {
+    let lab = Lab::new("negative-value");
+    let warning = "“read 1 -5” applies to nodes 1-5: “-5” is read as part of a range";
+    lab.write("spaced.gossip", "gossip 7; protocol push-sum; nodes 6; at 0s read 1 -5");
+    lab.write("range.gossip", "gossip 7; protocol push-sum; nodes 6; at 0s read 1-5");
+    for task in ["run", "replay", "sweep --runs 1 --scenario"] {
+        assert_eq!(lab.exits(0, &format!("{task} spaced.gossip")).1.matches(warning).count(), 1, "{task}");
+    }
+    assert_eq!(lab.text("replay spaced.gossip").replace("1 -5", "1-5"), lab.text("replay range.gossip"));
+    lab.refuses("run spaced.gossip --nodes 4", warning);
+
+    let notes = |command: &str| lab.exits(0, &format!("run --nodes 6 --until 1s --at '0s {command}'")).1;
+    for command in ["inject 1 -5", "inject 1, 2  -5", "inject 1 -2,5"] {
+        assert!(notes(command).contains("put it in quotes"), "{command}");
+    }
+    for command in ["inject 1-5", "inject 1 - 5", "inject 6 -5", "inject 1 \"-5\"", "kill 1 -5", "clock 1 -5s"] {
+        assert!(!notes(command).contains("range"), "{command}");
+    }
+}

@@ -39,6 +39,18 @@ test('a program that crashes says so, and an unused one is pointed out', async (
   await expect(page.getByText('Line 2: The program is ignored')).toBeVisible();
 });
 
+test('a scenario warns of each negative value that is read as a range', async ({ page }) => {
+  await open(page, '', 'sum.gossip', 'gossip 7; protocol push-sum; nodes 6; at 0s read 1 -5; at 0s read 2 -3');
+  await expect(page.getByText(/applies to nodes 1-5.*applies to nodes 2-3/)).toBeVisible();
+  await dropFile(page, 'small.gossip', 'gossip 7; protocol push-sum; nodes 4; at 0s read 1 -6');
+  await expect(page.getByText(/applies to nodes 1-6/)).toBeVisible();
+});
+
+test('the editor lists the function that the page’s rules call', async ({ page }) => {
+  await open(page, '', 'ring.yaml', read('../../../examples/sensor-ring.yaml'));
+  await expect(page.locator('#functions')).toContainText('random_peer()');
+});
+
 test('a challenge file shows its rules, and warns of a test that an empty program passes', async ({ page }) => {
   const file = read('../../../examples/sensor-ring.yaml').replace('- by 60s converged', '');
   await open(page, '', 'ring.yaml', file);

@@ -5,7 +5,12 @@ import { Track } from '../../../www/lessons/track.js';
 import { loadEngine } from './engine.js';
 
 export const glue = await loadEngine();
-const api = { parse: glue.parse_scenario, check: glue.check, rehearse: (script) => rehearse(glue, script) };
+const api = {
+  parse: glue.parse_scenario,
+  check: glue.check,
+  rangeWarning: glue.rangeWarning,
+  rehearse: (script) => rehearse(glue, script),
+};
 const client = { ask: async (name, value) => api[name](value) };
 
 export async function load(markdown, options) {

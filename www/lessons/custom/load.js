@@ -82,6 +82,20 @@ function checkRun(steps, take, mistakes) {
 }
 
 /**
+ * Warns of each negative value that the engine reads as part of a range of nodes.
+ * @param {SourceStep[]} steps
+ * @param {Client} client
+ * @param {Mistakes} mistakes
+ */
+async function checkRanges(steps, client, mistakes) {
+  const withMinus = steps.flatMap(({ commands }) => commands).filter(({ text }) => /\s-/.test(text));
+  for (const { text, line } of withMinus) {
+    const warning = await client.ask('rangeWarning', text);
+    if (warning) mistakes.warn(line, translated(warning));
+  }
+}
+
+/**
  * Rejects with all of the lesson's mistakes, for its author.
  * @param {string} markdown
  * @param {Client} client
@@ -113,6 +127,7 @@ export async function loadLesson(markdown, client, { lenient = false, hasImage }
   );
   const takes = takesOf([[cast, await client.ask('rehearse', { ...script, diagnose: true, inspect })]]);
   checkRun(steps, takes.main, mistakes);
+  await checkRanges(steps, client, mistakes);
   const slider = await sliderOf(lesson, steps, { setup, client, mistakes });
   if (mistakes.count > 0) throw mistakes.error();
   return { lesson: { ...lesson, slider, warnings: mistakes.warnings }, scripts, takes };

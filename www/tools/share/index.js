@@ -22,7 +22,7 @@ async function openText(app, text, options, hasLines = true) {
   if (!(await app.open(setup, { paused: standing !== null, resetsExercise: true, ...options }))) return;
   lookAs(app.view, text, app.run.shown.nodes);
   app.notice.clear();
-  const notes = [warning && translated(warning), commentLine && words.share.commented(commentLine)].filter(Boolean);
+  const notes = [warning && warning.split('\n').map(translated).join(' '), commentLine && words.share.commented(commentLine)].filter(Boolean);
   if (notes.length > 0) app.notice.show(notes.join(' '), []);
   if (!standing) return;
   const progress = (/** @type {number} */ share) => app.say(words.share.replaying(percent(share)));
