@@ -385,6 +385,7 @@ test('a node’s card shows its whole explanation in German', async ({ page }) =
 });
 
 test('a card takes the number that a command declares, and refuses anything else', async ({ page }) => {
+  await page.setViewportSize({ width: 1093, height: 500 });
   await openRun(page, 'protocol push-sum\nnodes 6');
   await openCard(page, 1);
   const field = card(page).getByRole('textbox');
@@ -394,6 +395,7 @@ test('a card takes the number that a command declares, and refuses anything else
     await field.press('Enter');
     await expect(field).toHaveAccessibleDescription('Type a whole number from 0 to 4,294,967,295, in digits only.');
   }
+  await expect(actions(page).last()).toBeInViewport({ ratio: 0.99 });
   await expectAccessible(page);
   await field.fill('4294967295');
   await choose(page, 'Set reading');

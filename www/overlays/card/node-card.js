@@ -185,7 +185,6 @@ export async function nodeCard(app, source, nodes, isSelection) {
     form,
     buttons: [
       !form && on(live, 'inject', say.inject, 'primary'),
-      form && Boolean(form.isNumeric) && on(live, 'inject', say.inject),
       canCompete && on(live, 'inject', say.injectTwo, 'whole'),
       canRemove && on(live, 'remove', say.remove[rule]),
       isSingle && on(live, 'get'),

@@ -132,6 +132,7 @@ export class Popover {
       const reason = validate?.(text);
       if (!reason) return this.#choose(() => use(text));
       this.#render(reason);
+      this.#place();
       field.focus();
     };
     const options = choices?.map((choice) => html`<option ?selected=${choice === value}>${choice}</option>`);
