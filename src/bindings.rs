@@ -125,8 +125,10 @@ pub fn check_scenario(text: &str) -> Result<Option<String>, JsValue> {
     }
     let ambiguous = ambiguity::range_warnings(&setup).into_iter().take(MAX_RANGE_WARNINGS);
     if let Err(mut error) = registry().check_scenario(text, &setup) {
-        // This may explain a node that does not exist.
-        error.problems.extend(ambiguous.map(|warning| Problem::new("command", warning)));
+        // This may explain a node that does not exist. The page shows only the first problem.
+        if let Some(first) = error.problems.first_mut() {
+            first.message.extend(ambiguous.map(|warning| format!(" {warning}")));
+        }
         return Err(to_js(&error.problems));
     }
     let warnings: Vec<_> = scenario::program_warning(text, &setup).into_iter().chain(ambiguous).collect();

@@ -12,7 +12,7 @@ test('a scenario warns, also in a branch and beside the error that the range cau
   assert.equal(glue.checkScenario(`${SETUP}; at 0s read 1-5`), undefined);
   assert.throws(
     () => glue.checkScenario(`${SETUP}; nodes 4; at 0s read 1 -5`),
-    ([error, hint]) => error.message.includes('no node 5') && hint.message === WARNING,
+    ([error]) => error.message.includes('no node 5') && error.message.endsWith(WARNING),
   );
 });
 
