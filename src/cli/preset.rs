@@ -38,7 +38,10 @@ impl PresetArgs {
 /// Returns a paragraph that names the stop rule of rumors whose settings are not the page's. Returns an empty string if
 /// the preset would change nothing in `setups`.
 pub fn hint<'a>(registry: &Registry, setups: impl IntoIterator<Item = &'a Setup>) -> String {
-    let rumors = setups.into_iter().filter(|setup| setup.protocol == "rumor");
+    // A run that changes its rule has no single one to name.
+    let sets_rule =
+        |command: &String| command.split_whitespace().skip_while(|word| *word != "set").nth(1) == Some("stop");
+    let rumors = setups.into_iter().filter(|setup| setup.protocol == "rumor" && !setup.commands.iter().any(sets_rule));
     let given: Vec<_> = rumors.map(|setup| Cell { setup: setup.clone(), chosen: Vec::new() }).collect();
     let Ok(entry) = registry.find("rumor") else { return String::new() };
     let mut filled = given.clone();

@@ -82,4 +82,5 @@ fn without_the_preset_a_rumor_names_its_stop_rule() {
             assert!(!text(flags).contains("Stop rule"), "{task} {flags}");
         }
     }
+    assert!(!lab.text("run --at '0s set stop sends' --at '0s inject 1'").contains("Stop rule"));
 }
