@@ -92,6 +92,7 @@ export function narrativeKey({ kind, revision, state, steps, store, link, newcom
   // Nor does a message that brings only some of the writes to merge.
   const mergeAge = merge && state !== 'answered' ? Math.min(round, MAX_MERGE_ROUNDS) : 0;
   return [
+    kind,
     revision,
     state,
     steps.length,

@@ -100,3 +100,12 @@ fn a_restarted_replica_is_not_said_to_lack_its_data() {
     assert!(lines[1].contains("has not reached its master since it started"), "{lines:?}");
     assert!(lines[2].contains("3 of 3 shards were served"), "{lines:?}");
 }
+
+#[test]
+fn a_fault_or_a_takeover_keeps_the_election_that_it_leads_to() {
+    let lines = replay_until("30s", &format!("{REDIS}; at 1s isolate 1; at 15s cut 5 > 6"));
+    assert!(lines[0].contains("node 4 replaced node 1"), "{lines:?}");
+    // The new master gives the other replica its majority.
+    let lines = replay_until("45s", &format!("{REDIS}; at 1s kill 1,2; at 30s takeover 4"));
+    assert!(lines[1].contains("node 5 replaced node 2") && lines[1].contains("3 of 3 shards"), "{lines:?}");
+}

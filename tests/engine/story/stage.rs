@@ -35,3 +35,9 @@ fn a_setting_that_unblocks_nothing_leaves_the_question_unchanged() {
     assert_eq!((question.action, question.start), (QuestionAction::Restart, 30e6));
     assert_eq!((question.yes, question.total), (5, 6));
 }
+
+#[test]
+fn a_leave_is_not_blamed_for_a_leader_that_packet_loss_deposes() {
+    let scenario = "protocol consul; nodes 6; at 1s pause 3; at 2s leave 3; at 20s set loss 100%; at 35s set loss 0%";
+    assert_eq!(latest_question(scenario, 50).kind, QuestionKind::Left);
+}

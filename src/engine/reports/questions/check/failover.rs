@@ -74,7 +74,7 @@ pub(crate) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
         && !world.nodes().any(is_trying)
 }
 
-pub(crate) fn has_majority(reason: Reason) -> bool {
+fn has_majority(reason: Reason) -> bool {
     !matches!(reason, Reason::NoMajority | Reason::TooFewMasters)
 }
 

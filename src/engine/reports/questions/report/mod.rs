@@ -66,7 +66,7 @@ pub struct ActionQuestion {
     /// The index of the command that last raised the question. It is -1 for a question that exists from the start, and
     /// lower for a write in a recording of real nodes.
     pub id: i32,
-    /// The condition that is checked at each node.
+    /// The condition that is checked at each node. `left` turns into `leader` if the leave costs the quorum.
     pub kind: QuestionKind,
     /// The kind of action that raised the question.
     pub action: QuestionAction,

@@ -273,7 +273,7 @@ pub enum StoryEnding {
 #[non_exhaustive]
 pub struct Takeover {
     /// When the wait for it began: the loss of the predecessor, a manual failover, or the repair that made an election
-    /// possible. `None` if no command led to it, as under packet loss.
+    /// possible. `None` if the cause is unknown, as under packet loss or a partial cut.
     pub since: Option<f64>,
     /// The time of the takeover.
     pub at: f64,

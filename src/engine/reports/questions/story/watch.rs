@@ -125,14 +125,16 @@ impl Watch {
     }
 
     fn has_promoted_all(&self, raised: &Raised) -> bool {
-        raised.action == Action::Failover && self.takeovers.len() == raised.subjects.len()
+        let is_promoted = |node: &NodeId| self.takeovers.iter().any(|takeover| takeover.node == *node);
+        raised.action == Action::Failover && raised.subjects.iter().all(is_promoted)
     }
 
     /// Returns the result of a manual failover that has promoted all of its replicas, while another shard is down.
     /// That outage has a line of its own.
     fn promotion(&self, scene: &Scene<'_>) -> Option<StoryCount> {
         let (last, raised) = (self.takeovers.last()?, &scene.question(self).raised);
-        let is_done = self.has_promoted_all(raised) && scene.outages.is_open_since(0..scene.world.acted());
+        let has_other_outage = || scene.outages.is_open_since(0..scene.world.acted()) && !self.has_open_outage(scene);
+        let is_done = self.has_promoted_all(raised) && has_other_outage();
         let ending = StoryEnding::Answered;
         is_done.then(|| StoryCount { ending, at: last.at, reason: None, waiting: None, ..self.count(scene) })
     }
@@ -230,8 +232,9 @@ impl Watch {
                 return CommandEffect::Freeze;
             }
             // Freeze the result if the new action undoes the old one or hides its news. An update that is still tracked
-            // goes on spreading, and a restarted leader has still lost its seat, so neither is undone.
-            let goes_on = is_write && is_same || is_about_process(old.action) && self.has_open_outage(scene);
+            // goes on spreading, and a seat stays lost after a restart or a further cut, so neither is undone.
+            let stays_lost = (is_about_process(new.action) || new.action == Action::Cut) && self.has_open_outage(scene);
+            let goes_on = is_write && is_same || stays_lost;
             if undoes(new, old) && !goes_on || hides_news(scene, new, old) {
                 return CommandEffect::Freeze;
             }

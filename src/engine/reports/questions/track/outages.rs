@@ -35,8 +35,8 @@ struct Seat {
 
 #[derive(Clone, Default)]
 struct Outage {
-    /// The fault, or else the repair without which the seat could not be filled. `None` if no command took the holder
-    /// away, as under packet loss.
+    /// The fault, or else the repair without which the seat could not be filled. `None` if it is unknown, as under
+    /// packet loss or a partial cut.
     cause: Option<Cause>,
     is_partition: bool,
     /// Whether the seat cannot be filled without another command.
@@ -119,7 +119,7 @@ impl Outages {
         if !activity.is_local || !world.has_shards() && self.has_holder_among(&[activity.node]) {
             let command = match (activity.input)() {
                 Input::Command(command) => Some(command),
-                _ => self.leaves.last().map(|(_, command)| *command),
+                _ => self.responsible_leave(world, sides),
             };
             let cause = command.map(|command| Cause { command, at: world.now() });
             self.check_holders(world, sides, cause, raised.as_ref().map(|raised| raised.action));
@@ -128,6 +128,14 @@ impl Outages {
         if let Some(raised) = raised {
             raised.outage_cause = self.record_fault(raised);
         }
+    }
+
+    /// Returns the index of the latest leave, if it is a holder's own or a holder now lacks voters. A leader that steps
+    /// down with enough of them, as under packet loss, has another reason.
+    fn responsible_leave(&self, world: &dyn World, sides: &Sides) -> Option<usize> {
+        let (node, command) = *self.leaves.last()?;
+        let majority = self.majority(world, sides);
+        self.seats.values().any(|seat| seat.holder == node || !majority.supports(seat.holder)).then_some(command)
     }
 
     /// Remembers a command that takes effect later.
