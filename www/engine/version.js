@@ -2,6 +2,8 @@
 
 /** The most recently added method of `Workshop`. */
 export const NEWEST_METHOD = 'latest_round';
+/** The most recently added function outside `Workshop`. */
+const NEWEST_FUNCTION = 'experiment';
 
 export const OUTDATED_ENGINE = 'Your engine is from an earlier release';
 
@@ -10,6 +12,6 @@ export const OUTDATED_ENGINE = 'Your engine is from an earlier release';
  * @param {import('./types.js').Glue} glue
  */
 export function checkIsCurrent(glue) {
-  if (NEWEST_METHOD in glue.Workshop.prototype) return;
+  if (NEWEST_METHOD in glue.Workshop.prototype && NEWEST_FUNCTION in glue) return;
   throw new Error(OUTDATED_ENGINE);
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { NEWEST_METHOD } from '../../../www/engine/version.js';
+import { checkIsCurrent, NEWEST_METHOD, OUTDATED_ENGINE } from '../../../www/engine/version.js';
 import { ENGINE_FOLDER, loadEngine } from '../lessons/engine.js';
 
 /** Oldest first. A release's list may leave out what an earlier release had. */
@@ -39,6 +39,16 @@ test('NEWEST_METHOD is among the methods that the bindings gained last', () => {
   }
   const methods = newest.map((name) => name.replace('workshop_', ''));
   assert.ok(methods.includes(NEWEST_METHOD), `set NEWEST_METHOD in www/engine/version.js to one of: ${methods}`);
+});
+
+test('an engine with only the functions of 0.2.9 is recognized as outdated', async () => {
+  const glue = await loadEngine();
+  // 0.2.9 has the exports of 08d9a35.
+  const released = ['Workshop', ...RELEASES.slice(0, RELEASES.indexOf('08d9a35') + 1).flatMap(exportsOf)];
+  const old = Object.fromEntries(Object.entries(glue).filter(([name]) => released.includes(name)));
+  assert.ok('parse_scenario' in old);
+  assert.throws(() => checkIsCurrent(old), { message: OUTDATED_ENGINE });
+  checkIsCurrent(glue);
 });
 
 /** Returns the path of every field in a JSON value. The items of an array share one path. */
