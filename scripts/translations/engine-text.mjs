@@ -21,6 +21,7 @@ export const INVALID_STATEMENTS = [
   'topology network',
   'at 1s repair 2',
   'at 1s kill 9',
+  'at 1s inject 1 -9',
   'at 1s kill zone 3',
   'at 1s remove 1',
   'at 1s set merge union',
@@ -169,6 +170,32 @@ function reportText(glue) {
   });
 }
 
+/** Returns the sentences in the protocols' files that reply to commands, including those that only rare states cause. */
+function replyText() {
+  return readdirSync(new URL('src/protocols/', ROOT), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.rs'))
+    .map((name) => readRust(`src/protocols/${name}`).split('#[cfg(test)]')[0])
+    .filter((source) => /\.(say|reply_to)\(|"ERR |fn sentence\(/.test(source))
+    .flatMap((source) => captures(source, /(?:\(\s*|&str =\s*|return )"([A-Z“][^"\n]* [^"\n]*)"/g))
+    .map(withPlaceholders);
+}
+
+/** Returns the replies to each protocol's own commands, before and after a crash. Some are joined from parts. */
+function loggedReplies(glue) {
+  return glue.catalog().protocols.flatMap(({ name, deeds }) =>
+    deeds.flatMap((deed) => {
+      const run = start(glue, `protocol ${name}; nodes 6; seed 3`);
+      for (const [step, command] of [`${deed.name} 2`, 'kill 1,3', `${deed.name} 4`].entries()) {
+        run.command(command);
+        run.advance((step + 1) * 30 * SECOND, Infinity);
+      }
+      const replies = run.log(0, 1 << 16).flatMap(({ text }) => captures(text, /^Node \d+ replies: (.*)/g));
+      // Redis's own errors stay in English.
+      return replies.filter((text) => !/^(ERR|CLUSTERDOWN) /.test(text));
+    }),
+  );
+}
+
 const challengeText = (glue) =>
   glue.challenges().flatMap(({ label, task, rows }) => [label, task, ...rows.map((row) => row.label)]);
 
@@ -208,6 +235,8 @@ const SOURCES = [
   { source: 'command errors', find: commandErrors, covers: COVERS.nested },
   { source: 'edge lists', find: edgeListText, covers: COVERS.nested },
   { source: 'reports', find: reportText, covers: COVERS.pattern },
+  { source: 'replies', find: replyText, covers: COVERS.prefix },
+  { source: 'logged replies', find: loggedReplies, covers: COVERS.nested },
   { source: 'challenges', find: challengeText, covers: COVERS.key },
   { source: 'challenge rules', find: challengeRules, covers: COVERS.nested },
   { source: 'verdicts', find: verdictText, covers: COVERS.prefix },

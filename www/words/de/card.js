@@ -37,6 +37,10 @@ export const card = {
     control: 'Ein Wort darf keine Steuerzeichen enthalten.',
     tooLong: (limit) => `Ein Wort darf höchstens ${limit} Zeichen haben.`,
   },
+  number: {
+    label: 'Zahl',
+    invalid: (limit) => `Erlaubt ist eine ganze Zahl von 0 bis ${limit}, nur in Ziffern.`,
+  },
   link: {
     cutBoth: 'Beide Richtungen kappen',
     cutOnly: (from, to) => `Nur ${from} nach ${to} kappen`,

@@ -22,6 +22,7 @@ export const program = {
   functions: 'Funktionen',
   calls: {
     'send(peer, message)': 'schickt einem anderen Knoten irgendetwas',
+    'random_peer()': 'ein anderer Knoten, zufällig gewählt',
     'random_peers(3)': 'drei andere Knoten, zufällig gewählt',
     me: 'die Nummer dieses Knotens',
     'random()': 'eine zufällige Zahl von 0 bis 1',

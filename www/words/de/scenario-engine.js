@@ -5,6 +5,14 @@ export default {
   'Unknown setting “#”. Available settings: #.': 'Die Einstellung „#“ gibt es nicht. Verfügbar sind: #.',
   'Unknown protocol “#”. Available protocols: #.': 'Das Protokoll „#“ gibt es nicht. Verfügbar sind: #.',
   'There is no node #; nodes are numbered 1 to #.': 'Knoten # gibt es nicht; die Knoten haben die Nummern 1 bis #.',
+  '“#” applies to nodes #: “#” is read as part of a range, not as a value.':
+    '„#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert.',
+  '# “#” applies to nodes #: “#” is read as part of a range, not as a value.':
+    '# „#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert.',
+  '“#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
+    '„#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert. Als Wert muss es in Anführungszeichen stehen.',
+  '# “#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
+    '# „#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert. Als Wert muss es in Anführungszeichen stehen.',
   'There is no zone #; zones are numbered 1 to #.': 'Zone # gibt es nicht; die Zonen haben die Nummern 1 bis #.',
   'Invalid command “#”: nodes and zones are numbered from 1, as in “kill 1”.':
     'Ungültiger Befehl „#“: Knoten und Zonen werden ab 1 gezählt, wie in „kill 1“.',

@@ -37,6 +37,10 @@ export const card = {
     control: 'Una palabra no puede contener caracteres de control.',
     tooLong: (limit) => `Una palabra puede tener como máximo ${limit} caracteres.`,
   },
+  number: {
+    label: 'Número',
+    invalid: (limit) => `Debe ser un número entero de 0 a ${limit}, solo con dígitos.`,
+  },
   link: {
     cutBoth: 'Cortar ambos sentidos',
     cutOnly: (from, to) => `Cortar solo de ${from} a ${to}`,

@@ -22,6 +22,7 @@ export const program = {
   functions: 'Funciones',
   calls: {
     'send(peer, message)': 'envía lo que sea a otro nodo',
+    'random_peer()': 'otro nodo, al azar',
     'random_peers(3)': 'otros tres nodos, al azar',
     me: 'el número de este nodo',
     'random()': 'un número al azar entre 0 y 1',

@@ -5,6 +5,14 @@ export default {
   'Unknown setting “#”. Available settings: #.': 'El ajuste «#» no existe. Ajustes disponibles: #.',
   'Unknown protocol “#”. Available protocols: #.': 'El protocolo «#» no existe. Protocolos disponibles: #.',
   'There is no node #; nodes are numbered 1 to #.': 'El nodo # no existe; los nodos van del 1 al #.',
+  '“#” applies to nodes #: “#” is read as part of a range, not as a value.':
+    '«#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor.',
+  '# “#” applies to nodes #: “#” is read as part of a range, not as a value.':
+    '# «#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor.',
+  '“#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
+    '«#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor. Como valor, debe ir entre comillas.',
+  '# “#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
+    '# «#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor. Como valor, debe ir entre comillas.',
   'There is no zone #; zones are numbered 1 to #.': 'La zona # no existe; las zonas van de la 1 a la #.',
   'Invalid command “#”: nodes and zones are numbered from 1, as in “kill 1”.':
     'Comando no válido «#»: los nodos y las zonas se numeran desde 1, como en «kill 1».',
