@@ -10,7 +10,7 @@ use crate::engine::reports::questions::{
 use crate::lab::Plan;
 use crate::protocol::NodeId;
 use crate::registry::{Registry, SetupError};
-use crate::report::Reason;
+use crate::report::{Estimate, Reason};
 use crate::settings::Setup;
 use crate::time::Instant;
 use serde::Serialize;
@@ -162,7 +162,9 @@ fn claim(question: &ActionQuestion) -> String {
             None => "have applied the removal".into(),
         },
         QuestionKind::Update => format!("have {}", value.as_deref().unwrap_or("what was written")),
-        QuestionKind::Average => format!("are within 1% of the average, {:.2}", question.average.unwrap_or_default()),
+        QuestionKind::Average => {
+            format!("are within 1% of the average, {}", Estimate::format(question.average.unwrap_or_default(), 2))
+        }
         QuestionKind::Dead | QuestionKind::Left if question.informed < question.yes || question.outcome.is_some() => {
             format!("do not consider {subjects} alive")
         }

@@ -80,6 +80,9 @@ fn sentence(line: &StoryLine) -> String {
             format!("The ring cannot change until node {member} can be reached")
         }
         StoryEvent::Joined { nodes } => format!("Joined the ring: {}", named(nodes)),
+        StoryEvent::MarkedCritical { leader, nodes } => {
+            format!("Leader {leader} marked {} critical in the catalog", named(nodes))
+        }
         StoryEvent::ValueReturned { value } => format!("“{value}” was deleted, but is back"),
         StoryEvent::Stopped { nodes, error } => {
             let error = error.as_ref().map(|error| format!(": {}", first_line(error)));

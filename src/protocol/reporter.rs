@@ -197,6 +197,16 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
+    /// Returns whether this node's catalog lists `agent` as passing rather than critical, or `None` if as neither.
+    fn is_passing(&self, node: &P::Node, agent: NodeId) -> Option<bool> {
+        None
+    }
+
+    /// Returns the agents that this node has marked critical in the catalog as its leader, oldest first.
+    fn marked_critical<'a>(&self, node: &'a P::Node) -> &'a [NodeId] {
+        &[]
+    }
+
     /// Returns the result of the latest service lookup that has ended at this node.
     fn lookup_result(&self, node: &P::Node) -> Option<LookupResult> {
         None

@@ -1,6 +1,7 @@
 //! The facts from which the engine decides which [rule](crate::engine::reports::questions::Rule) holds in a run.
 
 use crate::names::NodeId;
+use crate::time::Duration;
 
 /// The mechanisms that a protocol uses under its current settings. The default claims none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,6 +15,8 @@ pub struct Mechanisms {
     pub retransmit_limit: Option<u32>,
     /// Whether confirmations shorten a suspicion's timeout, as in Lifeguard.
     pub has_confirmations: bool,
+    /// If updates spread by gossip, for how long it still goes to a member that was marked dead.
+    pub(crate) gossip_to_the_dead: Option<Duration>,
     /// The configured seed nodes, if an added node uses its contact in their place.
     pub seeds: Option<Vec<NodeId>>,
 }

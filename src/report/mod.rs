@@ -81,6 +81,18 @@ impl Estimate {
     pub(crate) fn error(value: f64, average: f64) -> f64 {
         (value - average).abs() / if average == 0.0 { 1.0 } else { average.abs() }
     }
+
+    /// Formats `value` with `min_decimals`, or with as many as three significant digits need. Those are within 0.5%.
+    pub(crate) fn format(value: f64, min_decimals: usize) -> String {
+        /// Anything smaller is a rounding error around zero.
+        const MAX_DECIMALS: usize = 9;
+        let has_three_digits = |decimals: &usize| value.abs() * f64::from(10_u32.pow(*decimals as u32)) >= 100.0;
+        let decimals = (min_decimals..MAX_DECIMALS).find(has_three_digits).unwrap_or(MAX_DECIMALS);
+        let mut text = format!("{value:.decimals$}");
+        let zeros = text.len() - text.trim_end_matches('0').len();
+        text.truncate(text.len() - zeros.min(decimals - min_decimals));
+        text
+    }
 }
 
 /// The time on a node's own clocks.

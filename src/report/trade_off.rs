@@ -50,6 +50,8 @@ pub struct Impact {
     pub trend: Trend,
     /// The explanation to show if the measure does not change.
     pub reason: Option<Reason>,
+    /// A value of the setting for which the measure would only show a simplification in the model.
+    pub(crate) unmodeled_value: Option<&'static str>,
 }
 
 /// Whether a measure is a setting's benefit or its cost.
@@ -132,17 +134,22 @@ impl TradeOff {
 impl Impact {
     /// Declares a benefit of a setting.
     pub const fn gain(measure: Measure, trend: Trend) -> Self {
-        Self { measure, role: Role::Gain, trend, reason: None }
+        Self { measure, role: Role::Gain, trend, reason: None, unmodeled_value: None }
     }
 
     /// Declares a cost of a setting.
     pub const fn cost(measure: Measure, trend: Trend) -> Self {
-        Self { measure, role: Role::Cost, trend, reason: None }
+        Self { measure, role: Role::Cost, trend, reason: None, unmodeled_value: None }
     }
 
     /// Gives the reason for runs in which the measure stays about the same.
     pub const fn unless(self, reason: Reason) -> Self {
         Self { reason: Some(reason), ..self }
+    }
+
+    /// Leaves the measure out of any comparison with this value of the setting.
+    pub(crate) const fn except_for(self, value: &'static str) -> Self {
+        Self { unmodeled_value: Some(value), ..self }
     }
 }
 

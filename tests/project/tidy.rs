@@ -119,6 +119,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("advise", &["knob", "lab", "registry", "settings", "text", "time"]),
     ("bindings", &["advise", "host::Times", "relayed", "topology"]),
     ("cli", &["advise", "observe", "protocol", "protocols::program", "report::Reason", "text", "topology"]),
+    ("cli::answer", &["report::Estimate"]),
     ("cli::sweep_measures", &["report::Measure"]),
     ("cli::what_if", &["report::Action", "report::Measure"]),
     ("grade", &["text"]),

@@ -2,7 +2,7 @@
 import { isUp } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { durationText } from '../stage/question.js';
-import { decimal, words } from '../words/words.js';
+import { decimal, estimateText, words } from '../words/words.js';
 import { settingNow } from './declared.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
@@ -52,7 +52,8 @@ export function arrivalText(question, frame) {
   if (reason === 'no-update') return say.givenAddress;
   if (state !== 'open') return '';
   if (kind === 'update') return answers[newcomer.node - 1] === ANSWER.YES ? '' : say.startsEmpty;
-  if (kind === 'average') return value ? say.movesAverage(decimal(Number(value), 1, 0), decimal(average ?? 0, 1)) : '';
+  if (kind === 'average')
+    return value ? say.movesAverage(decimal(Number(value), 1, 0), estimateText(average ?? 0)) : '';
   return contactText(question, frame) || (newcomer.has_own_seed ? say.ownSeed : say.contacts)(newcomer.contact);
 }
 

@@ -28,19 +28,21 @@ export function otherPaceOf({ run, view, protocol }) {
  * @param {RollingProgress} rolling
  * @returns {Scene}
  */
-function rollingScene({ run: { shown }, view }, { start, end, gap, victims }) {
+function rollingScene({ run: { shown }, view }, { start, end, gap, victims, has_recovered: hasRecovered }) {
   const say = words.load.rolling;
-  const topic = `rolling ${start}`;
+  const topic = `rolling ${start} ${hasRecovered}`;
   if (shown.now < end) return { text: say.restarting(say.pace(gap / 1e6)), topic };
   // A phone's line would end between the number and its unit.
-  const result = say.result(durationText(end - start).replace(' ', '\u00a0'), victims.length);
+  const time = durationText(end - start).replace(' ', '\u00a0');
+  const result = hasRecovered ? say.recovery(victims.length) : say.result(time, victims.length);
   if (shown.now >= end + AFTERMATH_US) {
     const offersOtherPace = !view.earlierFigure && !view.lessonActs;
     return { text: result, topic: `${topic} result`, button: offersOtherPace ? 'otherPace' : undefined };
   }
   const queues = shown.load?.queues;
   const late = queues?.waits.filter((wait) => missesDeadline(queues, wait)).length ?? 0;
-  if (late > MAX_LATE_WITHOUT_STORM && victims.length > 0) return { text: say.storm, topic: `${topic} storm` };
+  if (late > MAX_LATE_WITHOUT_STORM && victims.length > 0 && !hasRecovered)
+    return { text: say.storm, topic: `${topic} storm` };
   // Each topic is spoken once, so the count is spoken again when the queues have drained.
   const isDrained = !queues || !missesDeadline(queues, queues.longest);
   return { text: result, topic: `${topic} ${isDrained ? 'drained' : 'over'}` };

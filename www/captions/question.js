@@ -178,6 +178,17 @@ function causeText({ sides, side_of: sideOf, yes }, read) {
 const isUndisturbed = ({ kind, action, start, end }) => kind === 'update' && end === start && FAULTS.includes(action);
 
 /**
+ * Names the writes that a merge rule has discarded since a question's action, or returns ''.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+function lostWritesText({ merge, start }, { story }) {
+  if (!merge || !story) return '';
+  const lost = story.lines.flatMap(({ at, event }) => (at >= start && event.type === 'value-lost' ? event.value : []));
+  return lost.length > 0 ? words.storyLines.lostWrites(lost) : '';
+}
+
+/**
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
@@ -332,7 +343,9 @@ function answerCaption(app, question) {
     return ['choice', [lead, words.story.restartOrWait(restartable)]];
   }
   const stopRule = stopRuleText(app, question);
+  const lostWrites = lostWritesText(question, shown);
   const remarks = [
+    lostWrites,
     stopRule,
     question.downtime ? say.downtime(durationText(question.downtime)) : '',
     ringText(question, app.protocol),
@@ -341,7 +354,7 @@ function answerCaption(app, question) {
     accessText(question),
   ];
   return [
-    isJoiningRing(newcomer) ? 'awaits ring' : stopRule || state,
+    isJoiningRing(newcomer) ? 'awaits ring' : `${stopRule || state}${lostWrites}`,
     [cause, answerText(question, shown), ...remarks],
   ];
 }

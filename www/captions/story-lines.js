@@ -352,6 +352,8 @@ function consequenceText(event) {
       return say.ringBlocked(event.member);
     case 'joined':
       return say.joined(asList(event.nodes));
+    case 'marked-critical':
+      return say.markedCritical(event.leader, asList(event.nodes));
     case 'value-returned':
       return say.valueReturned(event.value);
     case 'stopped': {

@@ -598,7 +598,7 @@ export type Cuts = {
   one_way: Array<[Array<NodeId>, Array<NodeId>]>, };
 
 /** A rule of the protocol that holds under the run's settings, and explains what the cluster is doing now. */
-export type DecidingRule = { "id": "pull", fanout: number, spreaders: number, value: string, } | { "id": "push-pull", fanout: number, } | { "id": "last-writer" } | { "id": "confirmations", limit: number, } | { "id": "skip-dead" } | { "id": "refutation" } | { "id": "relearning", limit: number, } | { "id": "late-acks" } | { "id": "ring-agreement", claimant: NodeId, node: NodeId, required: number, confirmed: number, } | { "id": "uncovered" } | { "id": "minority" } | { "id": "uncovered-or-minority" };
+export type DecidingRule = { "id": "pull", fanout: number, spreaders: number, value: string, } | { "id": "push-pull", fanout: number, } | { "id": "last-writer" } | { "id": "confirmations", limit: number, } | { "id": "skip-dead" } | { "id": "refutation" } | { "id": "relearning", limit: number, } | { "id": "late-acks" } | { "id": "ring-agreement", claimant: NodeId, node: NodeId, required: number, confirmed: number, } | { "id": "uncovered" } | { "id": "minority" } | { "id": "uncovered-or-minority" } | { "id": "gossip-to-dead", duration: number, } | { "id": "catalog", leader: NodeId, passing: Array<NodeId>, critical: Array<NodeId>, };
 
 /** The declaration of a protocol-specific command, such as `leave`. Users write it as `NAME NODES [ARGUMENTS]`. */
 export type Deed = {
@@ -1897,7 +1897,7 @@ export type ProtocolEntry = {
 
 /** What to measure for a change. */
 export type Question = {
-  /** Two to four measures. The first is the setting's main effect. */
+  /** One to four measures. The first is the setting's main effect. */
   measures: Array<Asked>,
   /** The ids of `measures`, with the measurement periods to use for both the old and the new value. */
   scope: Scope,
@@ -2076,7 +2076,9 @@ export type RollingProgress = {
   /** The latest of those. */
   latest: NodeId,
   /** The nodes that were marked dead while they were up, by the rule of the metric `false_positives`. */
-  victims: Array<NodeId>, };
+  victims: Array<NodeId>,
+  /** Whether the restarts are over and had victims, all of which every running node now considers alive. */
+  has_recovered: boolean, };
 
 /** The two paces at which the page offers to restart the nodes, one at a time. All times are in microseconds. */
 export type RollingRestart = {
@@ -2591,7 +2593,7 @@ export type StoryCount = {
 export type StoryEnding = "answered" | "stuck" | "interrupted";
 
 /** The content of a [`StoryLine`]. Every variant but the first is a consequence. */
-export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, } | { "type": "join-stalled", node: NodeId, source: NodeId, } | { "type": "ring-blocked", member: NodeId, } | { "type": "joined", nodes: NodeSet, } | { "type": "value-returned", value: string, };
+export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, } | { "type": "join-stalled", node: NodeId, source: NodeId, } | { "type": "ring-blocked", member: NodeId, } | { "type": "joined", nodes: NodeSet, } | { "type": "value-returned", value: string, } | { "type": "marked-critical", leader: NodeId, nodes: NodeSet, };
 
 /** An action with its result, or a consequence. The order of lines does not imply that one caused the next. */
 export type StoryLine = {

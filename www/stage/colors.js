@@ -4,7 +4,7 @@
  */
 import { isAccurate } from '../engine/estimates.js';
 import { BELIEF, NODE, isUp } from '../engine/frame.js';
-import { beliefWord, decimal, stateWord, words } from '../words/words.js';
+import { beliefWord, estimateText, stateWord, words } from '../words/words.js';
 import { FILLS } from './visual-language.js';
 
 /** @import { Frame } from '../engine/types.js' */
@@ -92,7 +92,7 @@ export function sorting({ look, word, rows, pausedLook = () => LOOKS.paused, ...
 export const ESTIMATES = sorting({
   name: 'knows',
   look: (frame, i) => (isAccurate(frame, frame.estimates[i]) ? LOOKS.knows : LOOKS.empty),
-  word: ({ estimates }, i) => (Number.isFinite(estimates[i]) ? decimal(estimates[i], 1, 1) : ''),
+  word: ({ estimates, true_value: average }, i) => (Number.isFinite(estimates[i]) ? estimateText(estimates[i], average) : ''),
   rows: () => [{ label: words.marks.accurate, look: LOOKS.knows }, { label: words.marks.inaccurate, look: LOOKS.empty }],
 });
 

@@ -27,8 +27,8 @@ export function figureIn(shown) {
   const say = words.load;
   const rolling = rollingIn(shown);
   if (rolling) {
-    const { gap, victims, start } = rolling;
-    const notes = say.rolling.elapsed(Math.floor((frame.now - start) / 1e6));
+    const { gap, victims, start, has_recovered: hasRecovered } = rolling;
+    const notes = hasRecovered ? say.rolling.recovered : say.rolling.elapsed(Math.floor((frame.now - start) / 1e6));
     return {
       kind: 'rolling',
       variant: gap,

@@ -2,7 +2,7 @@
 import { settlesAgain } from '../engine/answer-summary.js';
 import { ANSWER, hadNoEffect, hasStoppedNodes, isJoiningRing, omitsNodes, timedFrom } from '../engine/questions.js';
 import { roundOf, roundReached } from '../engine/rounds.js';
-import { decimal, words } from '../words/words.js';
+import { decimal, estimateText, words } from '../words/words.js';
 import { accusesLiveNodes, facesOf, mistakeOf, statedBelief, verdictFace } from './beliefs.js';
 import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
@@ -353,9 +353,7 @@ export function answerLines(question, frame, index) {
   if (kind === 'update') return null;
   if (kind === 'average') {
     const estimate = frame.estimates[index];
-    // An estimate that is not counted must not read like the average.
-    const seemsRight = answers[index] === ANSWER.NO && decimal(estimate, 1) === decimal(question.average ?? 0, 1);
-    return Number.isFinite(estimate) ? [decimal(estimate, seemsRight ? 2 : 1)] : [];
+    return Number.isFinite(estimate) ? [estimateText(estimate, question.average)] : [];
   }
   if (kind === 'replicas') {
     const values = store?.copies.find((copy) => copy.node === node)?.values ?? [];

@@ -3,6 +3,17 @@
 const SECOND_US = 1_000_000;
 const BYTES = /** @type {const} */ (['B', 'kB', 'MB', 'GB', 'TB']);
 
+/** Anything smaller is a rounding error around zero. */
+const MAX_DECIMALS = 9;
+
+/**
+ * Returns how many decimals show this many significant digits of a value.
+ * @param {number} value
+ * @param {number} digits
+ */
+export const decimalsFor = (value, digits) =>
+  Math.min(MAX_DECIMALS, Math.max(0, digits - 1 - Math.floor(Math.log10(Math.abs(value) || 1))));
+
 /**
  * Returns a function that calls `create` once for each key. An `Intl` format costs far more to create than to use.
  * @template Key, Value
@@ -36,6 +47,15 @@ export function numbersIn(locale) {
   return {
     count,
     decimal,
+    /**
+     * Writes an average, or an estimate of one, exactly enough to show an error of 1%.
+     * @param {number} value
+     * @param {number | null} [average] The error around an average of 0 is measured as if it were 1.
+     */
+    estimateText(value, average = value) {
+      const size = Math.max(Math.abs(value), Math.abs(average || 1));
+      return decimal(value, Math.max(1, decimalsFor(size, 3)), 1);
+    },
     /** `#` stands for the number. @param {number} value @param {{ one: string, other: string } & Partial<Record<Intl.LDMLPluralRule, string>>} forms */
     plural: (value, forms) => (forms[pluralRules(locale).select(value)] ?? forms.other).replace('#', count(value)),
     /** @param {number} part @param {number} [all] @param {number} [digits]  After the point, at most. */

@@ -64,6 +64,9 @@ export const count = (value) => numbers.count(value);
 /** @param {number} value @param {number} digits  After the point. @param {number} [least] */
 export const decimal = (value, digits, least) => numbers.decimal(value, digits, least);
 
+/** @type {(value: number, average?: number | null) => string} */
+export const estimateText = (value, average) => numbers.estimateText(value, average);
+
 /** @param {number} part @param {number} [whole] @param {number} [digits]  After the point, at most. */
 export const percent = (part, whole, digits) => numbers.percent(part, whole, digits);
 
@@ -176,7 +179,7 @@ export function nodeName(frame, node, view, name = '') {
   const state = frame.state[node - 1];
   const parts = [words.node(node), name, presence(state)].filter(Boolean);
   const estimate = frame.estimates[node - 1];
-  if (Number.isFinite(estimate)) parts.push(words.estimates.estimate(decimal(estimate, 1)));
+  if (Number.isFinite(estimate)) parts.push(words.estimates.estimate(estimateText(estimate, frame.true_value)));
   if (frame.estimates.length > 0) return parts.join(', ');
   if (frame.updates > 0 && !(state & NODE.ABSENT)) parts.push(knowledge(state));
   if (frame.believes) parts.push(...standing(frame, node - 1));

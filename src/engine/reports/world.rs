@@ -194,6 +194,8 @@ pub(crate) trait World: Cluster {
     fn services(&self) -> Option<Services>;
     /// Returns the distinct reasons for which running nodes refuse clients.
     fn unavailability(&self) -> Vec<Unavailability>;
+    fn is_passing(&self, node: NodeId, agent: NodeId) -> Option<bool>;
+    fn marked_critical(&self, node: NodeId) -> &[NodeId];
     fn lookup_result(&self, node: NodeId, reply: &str) -> Option<LookupResult>;
     fn lookup_replies(&self) -> Vec<LookupResult>;
     /// Returns the Merkle tree that `node` would compare with `peer` to repair `key`.

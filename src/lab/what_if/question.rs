@@ -23,7 +23,7 @@ const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Question {
-    /// Two to four measures. The first is the setting's main effect.
+    /// One to four measures. The first is the setting's main effect.
     pub measures: Vec<Asked>,
     /// The ids of `measures`, with the measurement periods to use for both the old and the new value.
     pub scope: Scope,
@@ -96,7 +96,9 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
         None => asked(impact.measure, impact.role),
     };
     let is_load = |impact: &Impact| impact.measure == Measure::MessagesPerNode;
-    let mut measures: Vec<_> = impacts.iter().filter(|one| declared.is_some() || !is_load(one)).map(ask).collect();
+    let is_compared = |value| [before, after].iter().any(|model| model.settings.choice(setting) == value);
+    let modeled = impacts.iter().filter(|impact| !impact.unmodeled_value.is_some_and(is_compared));
+    let mut measures: Vec<_> = modeled.filter(|one| declared.is_some() || !is_load(one)).map(ask).collect();
     adapt(&mut measures, [before, after]);
     // A larger cluster sends more in total even if the load on each node is constant. During a spread, though, the
     // load would seem to fall, because more of the nodes are still waiting for the update. A protocol whose

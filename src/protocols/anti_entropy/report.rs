@@ -32,7 +32,8 @@ const TRADE_OFFS: &[TradeOff] = &[
         "merge",
         &[
             Impact::gain(LostWrites, Ranked(&["union", "newest"])),
-            Impact::cost(Bytes, Ranked(&["newest", "union", "or-set"])),
+            // The model keeps sending the losing write, which a real register drops.
+            Impact::cost(Bytes, Ranked(&["newest", "union", "or-set"])).except_for("last-writer"),
         ],
     ),
 ];

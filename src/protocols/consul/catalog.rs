@@ -43,6 +43,8 @@ pub struct Server {
     pub contact: Option<Instant>,
     pub raft: Raft,
     pub autopilot: Autopilot,
+    /// The agents that this server has marked critical as the leader, in order. Only reports read it.
+    pub(super) marked_critical: Vec<NodeId>,
 }
 
 impl Server {
@@ -55,6 +57,7 @@ impl Server {
             contact: None,
             raft: Raft::new(Vec::new()),
             autopilot: Autopilot::new(Instant::ZERO),
+            marked_critical: Vec::new(),
         }
     }
 
@@ -263,6 +266,9 @@ impl Consul {
                 };
                 ctx.mark(line).about(agent);
                 changes.push((agent, 0, wanted));
+                if wanted == Health::Critical {
+                    server.marked_critical.push(agent);
+                }
             }
         }
         if !changes.is_empty() {

@@ -130,7 +130,9 @@ impl Reporter<Self> for Consul {
 
     fn mechanisms(&self) -> Mechanisms {
         // The largest pool has the highest limit.
-        self.lans.iter().map(|lan| lan.mechanisms()).max_by_key(|one| one.retransmit_limit).unwrap_or_default()
+        let largest = self.lans.iter().map(|lan| lan.mechanisms()).max_by_key(|one| one.retransmit_limit);
+        // A registration is not gossiped.
+        Mechanisms { gossip_to_the_dead: None, ..largest.unwrap_or_default() }
     }
 
     fn probe_deadline(&self) -> Option<Duration> {
@@ -174,6 +176,15 @@ impl Reporter<Self> for Consul {
 
     fn services(&self) -> Option<Services> {
         Some(Services::new(self.services, ASK.name, "ask", "found"))
+    }
+
+    fn is_passing(&self, node: &Node, agent: NodeId) -> Option<bool> {
+        let health = node.server.as_ref()?.catalog.get(&agent)?.health;
+        (health != Health::Gone).then_some(health == Health::Passing)
+    }
+
+    fn marked_critical<'a>(&self, node: &'a Node) -> &'a [NodeId] {
+        node.server.as_ref().map_or(&[], |server| &server.marked_critical)
     }
 
     fn lookup_result(&self, node: &Node) -> Option<LookupResult> {

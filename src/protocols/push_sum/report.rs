@@ -29,7 +29,7 @@ const TRADE_OFFS: &[TradeOff] = &[
 
 impl Reporter<Self> for PushSum {
     fn facts(&self, node: &Node) -> Vec<Fact> {
-        let fact = |id, label: &str, value: f64| Fact::new(id, label, format!("{value:.4}")).with_numbers([value]);
+        let fact = |id, label: &str, value: f64| Fact::new(id, label, Estimate::format(value, 4)).with_numbers([value]);
         vec![
             fact("own-value", "Own value", node.reading),
             fact("estimate", "Estimate", node.estimate()),
@@ -73,5 +73,5 @@ impl Reporter<Self> for PushSum {
 }
 
 fn row(label: &str, value: f64) -> Row {
-    Row::new(label, vec![Item::new(format!("{value:.3}"))])
+    Row::new(label, vec![Item::new(Estimate::format(value, 3))])
 }

@@ -101,6 +101,7 @@ impl Reporter<Self> for Swim {
         Mechanisms {
             retransmit_limit: Some(retransmit_limit(config.retransmit_mult, config.nodes)),
             has_confirmations: config.terms.wait(0, config.nodes) > self.suspicion_timeout(),
+            gossip_to_the_dead: config.gossip.then_some(config.gossip_to_the_dead),
             ..Mechanisms::default()
         }
     }

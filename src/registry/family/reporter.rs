@@ -198,6 +198,14 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().lookup_result_for(own!(Node::$name, node), reply),)* }
             }
 
+            fn is_passing(&self, node: &Node, agent: NodeId) -> Option<bool> {
+                match self { $(Self::$name(one) => one.reporter().is_passing(own!(Node::$name, node), agent),)* }
+            }
+
+            fn marked_critical<'a>(&self, node: &'a Node) -> &'a [NodeId] {
+                match self { $(Self::$name(one) => one.reporter().marked_critical(own!(Node::$name, node)),)* }
+            }
+
             fn lookup_result(&self, node: &Node) -> Option<LookupResult> {
                 match self { $(Self::$name(one) => one.reporter().lookup_result(own!(Node::$name, node)),)* }
             }

@@ -57,6 +57,17 @@ fn run_prints_a_refusal_even_if_other_commands_follow() {
     assert_eq!(lab.json(many)["replies"].as_array().unwrap().len(), 5);
 }
 
+/// To count n nodes, one starts with 1 and the rest with 0, so the average is 1/n.
+#[test]
+fn a_small_average_keeps_its_digits() {
+    let lab = Lab::new("small-average");
+    for (nodes, average) in [(250, "0.004"), (6, "0.167"), (2, "0.50")] {
+        let text = replay(&lab, &format!("protocol push-sum; nodes {nodes}; at 0s read 2-{nodes} 0; at 0s read 1 1"));
+        let (_, rest) = text.split_once("of the average, ").expect(&text);
+        assert_eq!(rest.split([' ', '\n']).next().unwrap().trim_end_matches(['.', ',']), average);
+    }
+}
+
 /// Node i starts with the value i, so the average of ten nodes is 5.5.
 #[test]
 fn the_default_inject_is_pointed_out_if_it_changes_the_average() {

@@ -108,7 +108,7 @@ fn a_refused_command_does_not_supersede_a_removal() {
     // Node 4 refuses the first command, and the simulator the second.
     for command in ["force-leave 5 at 4", "leave 5"] {
         let lines = replay_until("60s", &format!("{removal}; at 21s {command}"));
-        assert!(lines[1].ends_with("6 of 6 nodes had removed it after #"), "{lines:?}");
-        assert!(lines[2].contains("refused"), "{lines:?}");
+        assert!(lines[2].ends_with("6 of 6 nodes had removed it after #"), "{lines:?}");
+        assert!(lines[3].contains("refused"), "{lines:?}");
     }
 }

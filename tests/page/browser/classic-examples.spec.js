@@ -44,7 +44,9 @@ test('a gossip storm, and the same seed at the slow pace', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Try slow restarts' })).toBeVisible(SLOW);
   const [, victims] = /(\d\d) running nodes were/.exec(await caption.innerText());
   await press('Try slow restarts');
-  await expect(status(page)).toContainText(`Fast restarts: ${victims} running nodes marked dead; Slow restarts: 0`);
+  await expect(status(page)).toContainText(
+    `Fast restarts: ${victims} running nodes were marked dead; Slow restarts: 0`,
+  );
   await expect(page.locator('.note.load')).toContainText(/Restarted [2-9] of 47 nodes, 2\ss apart/);
   await expect(page.locator('.queue-chart')).toContainText(/Fast: up to [34]\d\s*Slow: up to [1-3]\b/);
 });

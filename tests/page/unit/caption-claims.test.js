@@ -56,7 +56,7 @@ test('a storm’s count is spoken once the queues have drained, and again if it 
 
 test('a slow restart’s few late queues are not called a storm', async () => {
   await openScenario('protocol consul; nodes 50; set contacts 1; set capacity 16000; at 5s rolling 4-50 1 2s 80ms');
-  await seek(98);
+  await seek(97.5);
   const { load, questions } = app.run.shown;
   assert.ok(load.queues.longest > load.queues.probe_deadline && questions.rolling.victims.length > 0);
   assert.match(caption(), /^The restarts took/);

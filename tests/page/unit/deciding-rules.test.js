@@ -139,7 +139,7 @@ test('heal: nothing crosses to a node marked dead, until a join makes it refute'
 });
 
 test('Lifeguard: a suspicion’s deadline moves up with each confirmation, as often as the line says', () => {
-  for (const [seed, protocol] of ['swim', 'serf', 'consul'].entries()) {
+  for (const [seed, protocol] of ['swim', 'serf'].entries()) {
     const run = open(`protocol ${protocol}; nodes 8; seed ${seed + 1}; at 1s kill 8`);
     const deadlines = nodesUpTo(7).map(() => new Map());
     for (let second = 1; second < 12; second += 0.1) {

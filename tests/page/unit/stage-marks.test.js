@@ -174,7 +174,7 @@ test('push-sum’s circles show each estimate, and are blue within 1% of the ave
     const { scene } = paint('protocol push-sum; nodes 6; seed 1', seconds);
     for (const [i, estimate] of scene.frame.estimates.entries()) {
       const { lines, look } = faceOf(scene, i);
-      assert.deepEqual(lines, [decimal(estimate, 1, 1)]);
+      assert.deepEqual(lines, [decimal(estimate, 2, 1)]);
       assert.equal(look.fill === 'knows', Math.abs(estimate / scene.frame.true_value - 1) <= 0.01);
       looks.add(look.fill);
     }

@@ -1,5 +1,6 @@
 /** How many nodes have an update after each round, or how far their estimates are off. */
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
+import { decimalsFor } from '../../words/numbers.js';
 import { count, decimal, words } from '../../words/words.js';
 import { placeLabels } from './bar-labels.js';
 
@@ -18,6 +19,8 @@ const MAX_IDLE_ROUNDS = 2;
 const MAX_IDLE_SHARE = 0.25;
 const SLOTS = { min: 8, max: 40 };
 const MAX_TICKS = 11;
+/** A bar below this share of the tallest looks flat. */
+const FLAT_SHARE = 0.02;
 
 /**
  * Keeps every 2nd, 5th, 10th… round of a long spread, with the first and the last.
@@ -80,8 +83,7 @@ export function errorBarsOf({ round: length, errors }, { start }, now) {
 const heightOf = ({ yes, error }) => yes ?? error ?? 0;
 
 /** @param {Bar} bar */
-const valueText = ({ yes = 0, error }) =>
-  error === undefined ? count(yes) : decimal(error, error < 1 ? 2 : error < 10 ? 1 : 0);
+const valueText = ({ yes = 0, error }) => (error === undefined ? count(yes) : decimal(error, decimalsFor(error, 2)));
 
 /** @param {Bar} bar */
 export const barText = (bar) =>
@@ -104,7 +106,9 @@ export function barChart(bars, { total, current, textScale, visit }) {
   const besideGaps = indexes.filter((i) => barIndexes[i - 1] === -1 || barIndexes[i + 1] === -1);
   const valueTexts = cells.map((bar) => (bar ? valueText(bar) : ''));
   const heights = cells.map((bar) => (bar ? heightOf(bar) : 0));
-  const values = placeLabels(valueTexts, [currentSlot, ...besideGaps, ...indexes], { ...row, heights });
+  // Errors shrink until their bars are flat, and a flat bar is in no label's way.
+  const obstacles = heights.map((height) => (hasErrors && height < FLAT_SHARE * top ? 0 : height));
+  const values = placeLabels(valueTexts, [currentSlot, ...besideGaps, ...indexes], { ...row, heights: obstacles });
   const step = Math.ceil(slots / MAX_TICKS);
   const ticks = [currentSlot, ...besideGaps, ...indexes.filter((i) => i % step === 0)];
   const roundTexts = cells.map((bar) => (bar ? count(bar.round) : ''));

@@ -16,6 +16,8 @@ const HALF_BAR_US = 1e6;
 const GAP = 2;
 /** A badge is at most this wide, in radii, so that those of neighbors do not touch. */
 const MAX_BADGE_SIZE = 1.5;
+/** Faded badges still show who was hit, without saying that anyone is marked dead now. */
+const RECOVERED_OPACITY = 0.3;
 
 /**
  * Returns a function for the points on a ray from a node's center: away from an ellipse, and diagonally in a grid.
@@ -91,7 +93,10 @@ export function drawRollingRestart(context, scene) {
   const isRing = layout.style === 'ring';
   const size = Math.min(badgeSize(scene), (isRing ? MAX_BADGE_SIZE : 0.8) * layout.radius);
   const scaled = { ...scene, letters: (scene.letters * size) / badgeSize(scene) };
+  const opacity = context.globalAlpha;
+  if (rolling.has_recovered) context.globalAlpha = RECOVERED_OPACITY;
   for (const node of rolling.victims) {
     drawBadge(context, scaled, 'dead', ...rayFrom(layout, node - 1)(-(layout.radius + (isRing ? 0.4 * size : 0))));
   }
+  context.globalAlpha = opacity;
 }

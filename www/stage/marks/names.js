@@ -1,7 +1,7 @@
 /** What is written beside the nodes: names of zones and how many there know, and the number that matters now. */
 import { NODE, absentIn } from '../../engine/frame.js';
 import { ANSWER } from '../../engine/questions.js';
-import { decimal, percent, words } from '../../words/words.js';
+import { estimateText, percent, words } from '../../words/words.js';
 import { countBox } from '../layout/boxes.js';
 import { hasCount } from '../question.js';
 import { labelOf } from '../staged.js';
@@ -71,7 +71,7 @@ function numberOf({ frame, view, layout, run }) {
   if (value !== undefined && view.since !== null && run.playing) return ['', ''];
   if (value !== undefined) return [labelOf(view, value), labelOf(view, note)];
   if (view.number && layout.number && frame.true_value !== null) {
-    return [decimal(frame.true_value, 1), words.estimates.average];
+    return [estimateText(frame.true_value), words.estimates.average];
   }
   if (!(view.number || view.headline) || !layout.number || (frame.updates === 0 && !frame.believes)) return ['', ''];
   const there = frame.nodes - absentIn(frame);

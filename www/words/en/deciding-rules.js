@@ -4,7 +4,7 @@ import { quoteIn } from '../values.js';
 
 /** @import { DecidingRule } from '../../engine/generated.js' */
 
-const { count, plural } = numbersIn('en-US');
+const { count, decimal, plural } = numbersIn('en-US');
 const quote = quoteIn('en');
 
 /** @param {number} number */
@@ -32,9 +32,21 @@ export const decidingRules = {
     'Confirmations shorten the timer',
   ],
   'skip-dead': () => [
-    'Pings and anti-entropy skip nodes marked dead, so nobody learns they are alive',
-    'Pings and anti-entropy skip nodes marked dead',
-    'Nobody pings a node it marked dead',
+    'Pings and anti-entropy skip nodes marked dead; only gossip may reach them, briefly',
+    'Pings skip nodes marked dead; only gossip may reach them',
+    'Only gossip may reach “dead” nodes',
+  ],
+  'gossip-to-dead': ({ duration }) => {
+    const time = `${decimal(duration / 1e6, 3, 0)}\u00a0s`;
+    return [
+      `Gossip goes to a node for ${time} after it is marked dead, and then stops`,
+      `Gossip goes to “dead” nodes for ${time}`,
+    ];
+  },
+  catalog: () => [
+    'The leader copies gossip’s verdict into the catalog: dead is critical, alive is passing',
+    'The leader copies gossip’s verdict into the catalog',
+    'The leader updates the catalog',
   ],
   refutation: () => [
     'A node that hears it is suspect or dead gossips “alive”, with a higher incarnation',

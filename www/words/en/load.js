@@ -35,13 +35,15 @@ export const load = {
   },
   rolling: {
     labels: (/** @type {number} */ nodes) => [
-      `running ${nodes === 1 ? 'node' : 'nodes'} marked dead`,
+      `running ${nodes === 1 ? 'node was' : 'nodes were'} marked dead`,
       'wrongly marked dead',
     ],
     elapsed: (/** @type {number} */ seconds) => [
       `${count(seconds)} s after the restarts began`,
       `after ${count(seconds)} s`,
     ],
+    /** Replaces `elapsed` while no victim is marked dead anymore. */
+    recovered: ['None now: all have recovered', 'all recovered'],
     fast: ['Fast restarts', 'Fast'],
     slow: ['Slow restarts', 'Slow'],
     /** @param {number} gap In seconds. */
@@ -57,6 +59,8 @@ export const load = {
     storm: 'Messages wait in long queues, and running nodes are marked dead.',
     /** @type {(time: string, nodes: number) => string} */
     result: (time, nodes) => `The restarts took ${time}. So far, ${victims(nodes)} marked dead.`,
+    recovery: (/** @type {number} */ nodes) =>
+      `${victims(nodes)} marked dead, but ${nodes === 1 ? 'it has' : 'all have'} recovered.`,
     menu: {
       title: 'Rolling restart',
       here: 'In this cluster',

@@ -17,7 +17,7 @@ import { link, newcomer, shape } from './network.js';
  * @property {string[]} faces For no, doubt and yes. Kinds whose nodes show a value have none.
  */
 
-const { count, decimal, list } = numbersIn('en-US');
+const { count, estimateText, list } = numbersIn('en-US');
 const quote = quoteIn('en');
 
 const SPELLED = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
@@ -74,7 +74,7 @@ function written({ value, writes }) {
   if (items.length === writes.length && items.length <= MAX_VALUES) return list([...new Set(items)]);
   return writes.length === 2 ? 'both writes' : `all ${spelled(writes.length)} writes`;
 }
-const average = (/** @type {ActionQuestion} */ question) => decimal(question.average ?? 0, 1);
+const average = (/** @type {ActionQuestion} */ question) => estimateText(question.average ?? 0);
 const arrival = (/** @type {ActionQuestion} */ { action }) => (action === 'join' ? 'here' : 'back');
 const stepOf = (/** @type {ActionQuestion} */ { steps }, /** @type {QuestionStep['id']} */ id) =>
   steps.find((step) => step.id === id);
@@ -84,7 +84,8 @@ const kinds = {
   update: {
     asks(q) {
       if (isRemoval(q)) return 'When has everyone deleted it?';
-      if (q.merge) return `When will everyone have ${mergedWrites(q.merge, true)}?`;
+      // After a heal, “the write” could be that of either side.
+      if (q.merge) return `When will everyone have ${mergedWrites(q.merge, q.action !== 'heal' || q.merge.count > 1)}?`;
       const who = q.noun === 'nodes' ? 'everyone' : `every ${q.noun.replace(/s$/, '')}`;
       return `When does ${who} have ${q.action === 'inject' ? 'it' : update(q)}?`;
     },

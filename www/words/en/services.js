@@ -39,6 +39,7 @@ export const services = {
   silentServer: (/** @type {number} */ server) => `server ${server} did not answer`,
   noServer: 'no server reachable',
   catalog: (/** @type {string} */ service) => `Catalog: ${service}`,
+  wholeCatalog: 'Catalog',
   passing: 'passing',
   critical: 'critical',
   /** @type {(node: number, service: string) => string} */

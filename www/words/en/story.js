@@ -5,7 +5,7 @@ import { counterTotal, mergedWrites } from './merge.js';
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 /** @import { LossCause, QuestionAction, QuestionKind, RefusalCause, Takeover } from '../../engine/generated.js' */
 
-const { count } = numbersIn('en-US');
+const { count, list } = numbersIn('en-US');
 
 const ROLES = { leader: 'leader', master: 'master', hub: 'server' };
 /** @type {Record<string, string>} By the kind of command. The others change a node's machine. */
@@ -230,6 +230,11 @@ export const storyLines = {
   lastTakeover: (latest, takeovers) => `${latest}, the last of ${count(takeovers)} takeovers`,
   /** @type {(value: string, winner: string) => string} */
   valueLost: (value, winner) => `Lost ${value} to ${winner}`,
+  /** @param {string[]} values */
+  lostWrites(values) {
+    if (values.length > 3) return `${count(values.length)} writes are lost.`;
+    return values.length === 1 ? `The write of ${values[0]} is lost.` : `The writes of ${list(values)} are lost.`;
+  },
   /** @type {Record<LossCause, (value: string, winner: string) => string>} */
   lossCaptions: {
     version: (value, winner) => `The later write, ${winner}, has won, and ${value} is lost.`,
@@ -242,6 +247,8 @@ export const storyLines = {
   joinStalled: (node, source) => `node ${node} cannot finish joining until it reaches node ${source}`,
   ringBlocked: (/** @type {number} */ member) => `the ring cannot change until node ${member} is back`,
   joined: (/** @type {Nodes} */ nodes) => `${named(nodes)} ${by(nodes.size, 'has', 'have')} joined the ring`,
+  /** @type {(leader: number, nodes: Nodes) => string} */
+  markedCritical: (leader, nodes) => `leader ${leader} marked ${named(nodes)} critical in the catalog`,
   valueReturned: (/** @type {string} */ value) => `deleted ${value} is back`,
   stopped: (/** @type {Nodes} */ nodes) => `${named(nodes)} stopped`,
 };

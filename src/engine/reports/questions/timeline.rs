@@ -19,7 +19,9 @@ use crate::observe::Observer;
 use crate::protocol::{CommandId, Protocol};
 use crate::sim::Simulation;
 use crate::sim::command::Command;
+use crate::sim::command::operation::Operation;
 use crate::sim::inspect::monitor::{Activity, Monitor};
+use std::rc::Rc;
 
 /// The maximum number of replies to keep for one command.
 const MAX_REPLIES: usize = 8;
@@ -36,6 +38,8 @@ pub(crate) struct Timeline {
     /// The nodes' replies since the latest command.
     replies: Vec<Reply>,
     sides: Sides,
+    /// Each node's side just before the latest heal. Empty if that ended no partition.
+    healed_sides: Rc<[u16]>,
     has_elections: bool,
     outages: Outages,
     since_command: rule::SinceCommand,
@@ -216,6 +220,9 @@ impl Timeline {
         self.stuck_update = stuck_update;
         self.sent_before = world.tally().sent;
         self.replies.clear();
+        if matches!(command.decode(), Operation::Heal | Operation::Restore(_)) {
+            self.healed_sides = self.sides.column().into();
+        }
     }
 
     /// Returns whether a handler has reported nothing, and ran at a node whose state no question watches. Where a few
@@ -331,6 +338,7 @@ impl Timeline {
         let rumor = spread::shared_word(&raised.topic, world).map(|topic| Raised { topic, ..raised.clone() });
         let own_writes = raised.own_writes.clone().map(|topic| Raised { topic, ..raised.clone() });
         let mut question = self.begin_single(world, raised);
+        question.healed_sides = Rc::clone(&self.healed_sides);
         question.own_writes = own_writes.map(|own| Box::new(self.begin_single(world, own)));
         question.rumor = rumor.map(|rumor| Box::new(self.begin_single(world, rumor)));
         question

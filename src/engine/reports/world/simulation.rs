@@ -337,6 +337,14 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().services()
     }
 
+    fn is_passing(&self, node: NodeId, agent: NodeId) -> Option<bool> {
+        self.protocol().reporter().is_passing(self.node(node), agent)
+    }
+
+    fn marked_critical(&self, node: NodeId) -> &[NodeId] {
+        self.protocol().reporter().marked_critical(self.node(node))
+    }
+
     fn lookup_result(&self, node: NodeId, reply: &str) -> Option<LookupResult> {
         self.protocol().reporter().lookup_result_for(self.node(node), reply)
     }

@@ -5,6 +5,7 @@ use crate::engine::reports::questions::report::{MergedWrite, MergedWrites, Quest
 use crate::engine::reports::world::World;
 use crate::observe::tally::UpdateTally;
 use crate::protocol::{NodeId, Update};
+use crate::report::Causality;
 use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_LISTED_WRITES: usize = 4;
@@ -35,7 +36,29 @@ pub(crate) fn tracked(world: &dyn World, action: Action, latest: Vec<Update>) ->
     let mut updates = Vec::from_iter(newest_first.filter(|update| writers.insert(update.subject)));
     updates.reverse();
     updates.extend(latest);
+    if tracks_winner(world, action)
+        && let Some(winner) = winner(world, &updates)
+    {
+        return vec![winner];
+    }
     updates
+}
+
+/// Returns whether only the winning write is tracked after `action`. The others still spread, but change no value.
+pub(crate) fn tracks_winner(world: &dyn World, action: Action) -> bool {
+    action == Action::Heal && merge_rule(world) == Some("last-writer")
+}
+
+/// Returns the write that every last-writer register will hold once `updates` have spread.
+fn winner(world: &dyn World, updates: &[Update]) -> Option<Update> {
+    let ranked_value = |update: &Update| {
+        let holder = world.nodes().find(|node| world.is_up(*node) && world.knows(*node, *update))?;
+        let row = world.state(holder).rows.into_iter().find(|row| row.id == "value")?;
+        let Causality::Timestamp(timestamp) = row.causality else { return None };
+        Some((timestamp, row.items.first()?.write?))
+    };
+    let (_, write) = updates.iter().filter_map(ranked_value).max_by_key(|(at, write)| (*at, write.subject))?;
+    Some(write)
 }
 
 /// Returns the items of a node's value, or a counter's total.

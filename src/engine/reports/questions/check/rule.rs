@@ -70,8 +70,13 @@ pub(crate) fn deciding(world: &dyn World, report: &Questions, since: &SinceComma
     if let Some(rule) = question.newcomer.or_else(pending_join).and_then(|newcomer| ring_agreement(world, newcomer)) {
         return Some(rule);
     }
+    if let Some(rule) = catalog(world, question, &report.leaders) {
+        return Some(rule);
+    }
     match question.kind {
-        QuestionKind::Update => last_writer(world, &mechanisms).or_else(|| pull(world, question, &mechanisms)),
+        QuestionKind::Update => last_writer(world, &mechanisms)
+            .or_else(|| pull(world, question, &mechanisms))
+            .or_else(|| gossip_to_dead(report, &mechanisms)),
         QuestionKind::Dead | QuestionKind::Split if mechanisms.has_confirmations => confirmations(world, question),
         QuestionKind::Back | QuestionKind::Members if mechanisms.retransmit_limit.is_some() => {
             reunion(world, question, &since.incarnations)
@@ -107,9 +112,34 @@ fn confirmations(world: &dyn World, question: &ActionQuestion) -> Option<Rule> {
     tallies.find(|tally| tally.id == "confirmations").map(|tally| Rule::Confirmations { limit: tally.needed })
 }
 
+fn catalog(world: &dyn World, question: &ActionQuestion, leaders: &[NodeId]) -> Option<Rule> {
+    if !matches!(question.kind, QuestionKind::Dead | QuestionKind::Back) || question.newcomer.is_some() {
+        return None;
+    }
+    // Each datacenter has its own leader and catalog.
+    leaders.iter().find_map(|&leader| {
+        let listed_as = |is_passing| {
+            let subjects = question.subjects.iter().copied();
+            Vec::from_iter(subjects.filter(|agent| world.is_passing(leader, *agent) == Some(is_passing)))
+        };
+        let passing = listed_as(true);
+        let critical = listed_as(false);
+        (passing.len() + critical.len() > 0).then_some(Rule::Catalog { leader, passing, critical })
+    })
+}
+
+fn has_false_death(question: &ActionQuestion) -> bool {
+    question.mistakes.iter().any(|mistakes| !mistakes.dead.is_empty())
+}
+
+fn gossip_to_dead(report: &Questions, mechanisms: &Mechanisms) -> Option<Rule> {
+    let duration = mechanisms.gossip_to_the_dead?.micros() as f64;
+    report.questions.iter().any(has_false_death).then_some(Rule::GossipToDead { duration })
+}
+
 fn reunion(world: &dyn World, question: &ActionQuestion, earlier: &[u32]) -> Option<Rule> {
     if question.waiting == Some(Waiting::Join) {
-        return question.mistakes.iter().any(|mistakes| !mistakes.dead.is_empty()).then_some(Rule::SkipDead);
+        return has_false_death(question).then_some(Rule::SkipDead);
     }
     incarnations(world).iter().zip(earlier).any(|(now, before)| now > before).then_some(Rule::Refutation)
 }

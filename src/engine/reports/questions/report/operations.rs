@@ -23,6 +23,8 @@ pub struct RollingProgress {
     pub latest: NodeId,
     /// The nodes that were marked dead while they were up, by the rule of the metric `false_positives`.
     pub victims: Vec<NodeId>,
+    /// Whether the restarts are over and had victims, all of which every running node now considers alive.
+    pub has_recovered: bool,
 }
 
 /// One node's service lookup.

@@ -35,4 +35,9 @@ pub enum Rule {
     Minority,
     /// Some nodes refuse clients for each of those two reasons.
     UncoveredOrMinority,
+    /// Gossip still goes to a member for `duration` microseconds after it was marked dead.
+    GossipToDead { duration: f64 },
+    /// The `leader` copies its view of each member into the catalog, which lists the action's nodes as `passing` or
+    /// `critical`.
+    Catalog { leader: NodeId, passing: Vec<NodeId>, critical: Vec<NodeId> },
 }

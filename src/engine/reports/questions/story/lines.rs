@@ -26,6 +26,8 @@ pub(super) struct Lines {
     false_deaths: Option<Fold>,
     stops: Option<Fold>,
     joins: Option<Fold>,
+    /// The open line of catalog changes, and the leader that it names.
+    critical: Option<(NodeId, Fold)>,
     takeovers: Option<usize>,
 }
 
@@ -55,7 +57,11 @@ impl Lines {
     /// Adds a line, and returns its index. An action's line is not final until [`freeze`](Self::freeze) is called.
     pub fn push(&mut self, world: &dyn World, event: StoryEvent) -> usize {
         let is_final = !matches!(event, StoryEvent::Action(_));
-        let is_warning = is_final && !matches!(event, StoryEvent::LateUpdate(_) | StoryEvent::Joined { .. });
+        let is_warning = is_final
+            && !matches!(
+                event,
+                StoryEvent::LateUpdate(_) | StoryEvent::Joined { .. } | StoryEvent::MarkedCritical { .. }
+            );
         let at = micros(world.now());
         self.all.push(Rc::new(StoryLine { at, event, result: None, is_open: false, is_final, is_warning }));
         self.all.len() - 1
@@ -75,12 +81,13 @@ impl Lines {
         }
     }
 
-    /// Stops adding to the current lines about stops, joins and takeovers. Must be called before an action on `nodes`
-    /// gets its own line.
+    /// Stops adding to the current lines about stops, joins, the catalog and takeovers. Must be called before an
+    /// action on `nodes` gets its own line.
     pub fn begin_action(&mut self, nodes: &[NodeId]) {
         self.acted_on = nodes.iter().copied().collect();
         self.stops = None;
         self.joins = None;
+        self.critical = None;
         self.takeovers = None;
     }
 
@@ -118,6 +125,14 @@ impl Lines {
         self.stops = Some(self.add_node(fold, node));
     }
 
+    pub fn add_critical(&mut self, world: &dyn World, leader: NodeId, node: NodeId) {
+        let fold = match self.critical.take() {
+            Some((named, fold)) if named == leader => fold,
+            _ => self.begin_fold(world, StoryEvent::MarkedCritical { leader, nodes: NodeSet::default() }),
+        };
+        self.critical = Some((leader, self.add_node(fold, node)));
+    }
+
     pub fn add_join(&mut self, world: &dyn World, node: NodeId) {
         let empty = StoryEvent::Joined { nodes: NodeSet::default() };
         let fold = self.joins.take().unwrap_or_else(|| self.begin_fold(world, empty));
@@ -143,8 +158,10 @@ impl Lines {
 
     fn add_node(&mut self, mut fold: Fold, node: NodeId) -> Fold {
         if fold.nodes.insert(node)
-            && let StoryEvent::FalseDeath { nodes } | StoryEvent::Stopped { nodes, .. } | StoryEvent::Joined { nodes } =
-                &mut Rc::make_mut(&mut self.all[fold.line]).event
+            && let StoryEvent::FalseDeath { nodes }
+            | StoryEvent::Stopped { nodes, .. }
+            | StoryEvent::Joined { nodes }
+            | StoryEvent::MarkedCritical { nodes, .. } = &mut Rc::make_mut(&mut self.all[fold.line]).event
         {
             *nodes = NodeSet::of(fold.nodes.iter().copied());
         }

@@ -6,6 +6,7 @@
 //! the events that nodes report.
 
 mod action;
+mod catalog;
 mod count;
 mod eviction;
 mod joins;
@@ -38,6 +39,7 @@ use crate::report::Intent;
 use crate::sim::command::operation::Operation;
 use crate::sim::inspect::monitor::Activity;
 use action::{Acted, Before};
+use catalog::CatalogChanges;
 use eviction::Eviction;
 use joins::Joins;
 use lines::Lines;
@@ -91,6 +93,7 @@ pub(super) struct StoryWriter {
     verdicts: Verdicts,
     losses: Losses,
     revivals: Revivals,
+    catalog: CatalogChanges,
     /// The state from just before the current command.
     before: Before,
 }
@@ -271,6 +274,9 @@ impl StoryWriter {
                 Note::TookOver { from, .. } => self.record_takeover(scene, node, from),
                 _ => {}
             }
+        }
+        for &(node, _) in activity.notes {
+            self.catalog.observe(scene.world, node, &mut self.lines);
         }
         if !activity.is_local {
             self.find_stops(scene, activity.node);

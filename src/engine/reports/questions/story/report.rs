@@ -81,6 +81,10 @@ pub enum StoryEvent {
     /// A deleted value is back, because its tombstones had expired or because siblings were merged.
     #[non_exhaustive]
     ValueReturned { value: String },
+    /// A leader that considers nodes dead has marked them critical in the service catalog. Further ones are added to
+    /// this line until the next command.
+    #[non_exhaustive]
+    MarkedCritical { leader: NodeId, nodes: NodeSet },
 }
 
 /// An action in the story: one command, or several consecutive kills or restarts.

@@ -39,6 +39,17 @@ fn counts_every_verdict(world: &dyn World) -> bool {
     world.probe_deadline().is_some() && !has_paused_node && !Sides::of(world).is_split()
 }
 
+/// Returns whether every running node that monitors one of `subjects` considers it alive.
+fn are_seen_alive(world: &dyn World, subjects: &[NodeId]) -> bool {
+    let Some(census) = world.census() else { return false };
+    subjects.iter().all(|&subject| {
+        // The census saves asking each node, unless only some of them monitor the subject.
+        let is_unanimous = census.opinions()[subject.index()].of(Belief::Alive) == world.tally().up;
+        let mut observers = world.nodes().filter(|node| world.is_running(*node) && world.monitors(*node, subject));
+        is_unanimous || observers.all(|node| world.belief(node, subject) == Belief::Alive)
+    })
+}
+
 #[derive(Clone, Default)]
 pub(super) struct Verdicts {
     /// The nodes that were told to leave, and have yet to stop.
@@ -104,6 +115,7 @@ impl Verdicts {
         // Without a gap, all batches stop at once.
         let batches = elapsed.checked_div(command.gap.micros()).map_or(u64::MAX, |gaps| gaps + 1);
         let restarted = batches.saturating_mul(command.batch.into()).min(subjects.len() as u64) as usize;
+        let victims = lines.falsely_dead();
         Some(RollingProgress {
             start: micros(*start),
             end: micros(*earliest_end),
@@ -111,7 +123,8 @@ impl Verdicts {
             total: subjects.len() as u32,
             restarted: restarted as u32,
             latest: subjects[restarted - 1],
-            victims: lines.falsely_dead(),
+            has_recovered: world.now() >= *earliest_end && !victims.is_empty() && are_seen_alive(world, &victims),
+            victims,
         })
     }
 

@@ -226,7 +226,8 @@ impl Watch {
             if old.is_about_outage() && new.is_about_outage() && self.gives_way_to(scene, new) {
                 return CommandEffect::Freeze;
             }
-            let is_same = new.topic == old.topic || was_stuck && new.topic.replaces(&old.topic);
+            let is_replaced = new.topic.replaces(&old.topic) || merge::tracks_winner(scene.world, new.action);
+            let is_same = new.topic == old.topic || was_stuck && is_replaced;
             let is_turning_point = was_stuck != is_stuck || was_stuck && is_repair(new.action);
             if is_same && is_turning_point && acted.has_result() {
                 return CommandEffect::Freeze;

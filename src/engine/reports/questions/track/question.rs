@@ -29,6 +29,7 @@ use crate::sim::command::Command;
 use crate::sim::command::growth::is_add_node;
 use crate::sim::inspect::monitor::{Activity, Input};
 use crate::time::{Duration, Instant};
+use std::rc::Rc;
 
 /// How long a join may take to connect before a split cluster counts as stuck again.
 const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
@@ -67,6 +68,8 @@ pub(crate) struct Question {
     pub rumor: Option<Box<Question>>,
     /// Tracks [`Raised::own_writes`] for the story.
     pub own_writes: Option<Box<Question>>,
+    /// Each node's side in the partition that was last healed, if any.
+    pub healed_sides: Rc<[u16]>,
 }
 
 impl Question {
@@ -109,6 +112,7 @@ impl Question {
             timed_out: None,
             rumor: None,
             own_writes: None,
+            healed_sides: Rc::default(),
         };
         question.stopwatch.set(world.now(), question.is_answered(world), true);
         question
@@ -246,7 +250,7 @@ impl Question {
 
     pub fn add_steps(&mut self, world: &dyn World, activity: &Activity<'_>) {
         for (node, note) in activity.notes {
-            steps::add(&mut self.steps, &self.raised, world, *node, note);
+            steps::add(&mut self.steps, &self.raised, &self.healed_sides, world, *node, note);
         }
     }
 

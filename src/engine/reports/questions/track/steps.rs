@@ -2,12 +2,19 @@
 
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::action::raised::Raised;
-use crate::engine::reports::questions::report::{QuestionKind, QuestionStep, StepId};
+use crate::engine::reports::questions::report::{QuestionAction, QuestionKind, QuestionStep, StepId};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 
 /// Adds a step for `note` if it is relevant to the action `raised`, and is the first of its kind.
-pub(super) fn add(steps: &mut Vec<QuestionStep>, raised: &Raised, world: &dyn World, node: NodeId, note: &Note) {
+pub(super) fn add(
+    steps: &mut Vec<QuestionStep>,
+    raised: &Raised,
+    healed_sides: &[u16],
+    world: &dyn World,
+    node: NodeId,
+    note: &Note,
+) {
     use QuestionKind::{Back, Dead, Leader, Left, Members, Service, Split};
     let (id, peer, votes) = match (*note, raised.topic.kind()) {
         (Note::Believes { subject, belief, .. }, kind) if subject != node => {
@@ -26,6 +33,13 @@ pub(super) fn add(steps: &mut Vec<QuestionStep>, raised: &Raised, world: &dyn Wo
         }
         _ => return,
     };
+    // The other side's accusations make nodes doubt their own side for a moment. The end of that is no reunion.
+    let is_reunion =
+        raised.topic.kind() == Members && matches!(raised.action, QuestionAction::Heal | QuestionAction::Join);
+    let side = |node: NodeId| healed_sides.get(node.index());
+    if is_reunion && side(node).is_some() && side(node) == side(peer) {
+        return;
+    }
     let is_subject = || match raised.topic.kind() {
         Split => world.is_up(peer) && !world.are_linked(node, peer),
         _ => raised.subjects.is_empty() || raised.subjects.binary_search(&peer).is_ok(),
