@@ -2,7 +2,7 @@
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
 
-const { count, plural } = numbersIn('de-DE');
+const { count, decimal, plural } = numbersIn('de-DE');
 const quote = quoteIn('de');
 
 /** @param {number} number */
@@ -32,9 +32,21 @@ export const decidingRules = {
     'Bestätigungen verkürzen die Frist',
   ],
   'skip-dead': () => [
-    'Pings und Anti-Entropie übergehen Totgesagte, also erfährt niemand, dass sie leben',
-    'Pings und Anti-Entropie übergehen Totgesagte',
-    'Niemand pingt, wen er für tot hält',
+    'Pings und Anti-Entropie übergehen Totgesagte; nur Gossip kann sie noch kurz erreichen',
+    'Pings übergehen Totgesagte; nur Gossip kann sie erreichen',
+    'Nur Gossip kann „Tote“ erreichen',
+  ],
+  'gossip-to-dead': ({ duration }) => {
+    const time = `${decimal(duration / 1e6, 3, 0)}\u00a0s`;
+    return [
+      `Gossip geht noch ${time} lang an einen Totgesagten, dann nicht mehr`,
+      `Gossip geht noch ${time} an „Tote“`,
+    ];
+  },
+  catalog: () => [
+    'Der Leader trägt das Gossip-Urteil in den Katalog ein: tot ist critical, lebendig passing',
+    'Der Leader trägt das Gossip-Urteil in den Katalog ein',
+    'Der Leader ändert den Katalog',
   ],
   refutation: () => [
     'Wer hört, er sei verdächtig oder tot, verbreitet „lebt“ mit höherer Inkarnation',

@@ -39,6 +39,7 @@ export const load = {
       'zu Unrecht totgesagt',
     ],
     elapsed: (seconds) => [`${count(seconds)} s nach Beginn der Neustarts`, `nach ${count(seconds)} s`],
+    recovered: ['Jetzt keiner: Alle sind erholt', 'alle erholt'],
     fast: ['Schnelle Neustarts', 'Schnell'],
     slow: ['Langsame Neustarts', 'Langsam'],
     pace(gap) {
@@ -51,6 +52,7 @@ export const load = {
     restarting: (pace) => `Knoten starten neu, ${pace}. Gossip meldet jede Rückkehr.`,
     storm: 'Nachrichten stauen sich, und laufende Knoten werden für tot erklärt.',
     result: (time, nodes) => `Die Neustarts dauerten ${time}. Bisher ${victims(nodes)} als tot.`,
+    recovery: (nodes) => `Zeitweise ${victims(nodes)} als tot, jetzt keiner mehr.`,
     menu: {
       title: 'Rolling Restart',
       here: 'In diesem Cluster',

@@ -9,7 +9,7 @@ import { link, newcomer, shape } from './network.js';
 /** @import { MergedWrites } from '../../engine/generated.js' */
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
-const { count, decimal, list } = numbersIn('de-DE');
+const { count, estimateText, list } = numbersIn('de-DE');
 const quote = quoteIn('de');
 
 const SPELLED = ['null', 'eins', 'zwei', 'drei', 'vier', 'fünf', 'sechs', 'sieben', 'acht', 'neun', 'zehn'];
@@ -64,7 +64,7 @@ function update({ merge, value, isRenewal }) {
   return /[^A-Z]/.test(value) ? quote(value) : `Update ${value}`;
 }
 /** @param {MergedWrites} merge */
-const whenMerged = (merge) => `Wann hat jeder ${mergedWrites(merge, true)}?`;
+const whenMerged = (merge, isBrief = true) => `Wann hat jeder ${mergedWrites(merge, isBrief)}?`;
 const stored = (/** @type {ActionQuestion} */ q) => q.value ?? 'den Wert';
 const isRemoval = (/** @type {ActionQuestion} */ q) => !q.merge && (q.is_removal || q.action === 'remove');
 /**
@@ -79,7 +79,7 @@ function written(question) {
   if (items.length === writes.length && items.length <= MAX_VALUES) return list([...new Set(items)]);
   return writes.length === 2 ? 'beide Änderungen' : `alle ${spelled(writes.length)} Änderungen`;
 }
-const average = (/** @type {ActionQuestion} */ q) => decimal(q.average ?? 0, 1);
+const average = (/** @type {ActionQuestion} */ q) => estimateText(q.average ?? 0);
 const arrival = (/** @type {ActionQuestion} */ { action }) => (action === 'join' ? 'da' : 'zurück');
 const request = (/** @type {boolean} */ isWrite) => (isWrite ? 'Schreibzugriff' : 'Lesezugriff');
 
@@ -95,7 +95,7 @@ export const question = {
     update: {
       asks(q) {
         if (isRemoval(q)) return 'Wann haben es alle gelöscht?';
-        if (q.merge) return whenMerged(q.merge);
+        if (q.merge) return whenMerged(q.merge, q.action !== 'heal' || q.merge.count > 1);
         if (q.action === 'inject' && !('isRenewal' in q))
           return `Wann ${q.noun === 'nodes' ? 'haben es alle' : `hat es ${nounOf(q).every}`}?`;
         return `Wann ${q.noun === 'nodes' ? 'haben alle' : `hat ${nounOf(q).every}`} ${update(q)}?`;

@@ -34,6 +34,7 @@ export const services = {
   silentServer: (/** @type {number} */ server) => `Server ${server} hat nicht geantwortet`,
   noServer: 'kein Server erreichbar',
   catalog: (service) => `Katalog: ${service}`,
+  wholeCatalog: 'Katalog',
   passing: 'passing',
   critical: 'critical',
   asks: (node, service) => `Knoten ${node} fragt, wo ${service} läuft.`,

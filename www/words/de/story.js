@@ -4,7 +4,7 @@ import { counterTotal, mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 
-const { count } = numbersIn('de-DE');
+const { count, list } = numbersIn('de-DE');
 
 const ROLES = { leader: 'Leader', master: 'Master', hub: 'Server' };
 /** @type {Record<string, { only: string, plural: string, dative: string }>} */
@@ -214,6 +214,10 @@ export const storyLines = {
   },
   lastTakeover: (latest, takeovers) => `${latest}, die letzte von ${count(takeovers)} Übernahmen`,
   valueLost: (value, winner) => `Verloren: ${value}, es bleibt ${winner}`,
+  lostWrites(values) {
+    if (values.length > 3) return `${count(values.length)} Schreibvorgänge sind verloren.`;
+    return values.length === 1 ? `Der Wert ${values[0]} ist verloren.` : `Die Werte ${list(values)} sind verloren.`;
+  },
   lossCaptions: {
     version: (value, winner) => `Der spätere Wert, ${winner}, hat gewonnen, und ${value} ist verloren.`,
     timestamp: (value, winner) => `Der spätere Zeitstempel gewinnt: ${winner} bleibt, ${value} ist verloren.`,
@@ -223,6 +227,7 @@ export const storyLines = {
   joinStalled: (node, source) => `Knoten ${node} kann erst fertig beitreten, wenn er Knoten ${source} erreicht`,
   ringBlocked: (member) => `Der Ring kann sich erst ändern, wenn Knoten ${member} zurück ist`,
   joined: (nodes) => `${named(nodes)} ${by(nodes.size, 'ist', 'sind')} dem Ring beigetreten`,
+  markedCritical: (leader, nodes) => `Leader ${leader} hat ${named(nodes)} im Katalog als kritisch markiert`,
   valueReturned: (value) => `Gelöscht, aber wieder da: ${value}`,
   stopped: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} sich beendet`,
 };

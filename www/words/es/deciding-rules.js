@@ -2,7 +2,7 @@
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
 
-const { count, plural } = numbersIn('es-ES');
+const { count, decimal, plural } = numbersIn('es-ES');
 const quote = quoteIn('es');
 
 /** @param {number} number */
@@ -32,9 +32,21 @@ export const decidingRules = {
     'Las confirmaciones acortan el plazo',
   ],
   'skip-dead': () => [
-    'Los pings y la antientropía omiten a los dados por muertos: nadie sabe que viven',
-    'Los pings y la antientropía omiten a los dados por muertos',
-    'Nadie hace ping a quien da por muerto',
+    'Pings y antientropía omiten a los «muertos»; solo el gossip puede llegarles, un rato',
+    'Los pings omiten a los «muertos»; solo puede llegarles gossip',
+    'A los «muertos» solo llega gossip',
+  ],
+  'gossip-to-dead': ({ duration }) => {
+    const time = `${decimal(duration / 1e6, 3, 0)}\u00a0s`;
+    return [
+      `El gossip llega a un nodo hasta ${time} después de darlo por muerto`,
+      `Los «muertos» reciben gossip ${time}`,
+    ];
+  },
+  catalog: () => [
+    'El líder copia el veredicto del gossip al catálogo: muerto es critical; vivo, passing',
+    'El líder copia el veredicto del gossip al catálogo',
+    'El líder actualiza el catálogo',
   ],
   refutation: () => [
     'Quien oye que es sospechoso o está muerto difunde «vivo», con una encarnación mayor',

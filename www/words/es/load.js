@@ -37,6 +37,7 @@ export const load = {
     labels: (nodes) =>
       nodes === 1 ? ['nodo vivo dado por muerto', 'falso muerto'] : ['nodos vivos dados por muertos', 'falsos muertos'],
     elapsed: (seconds) => [`${count(seconds)} s tras el primer reinicio`, `tras ${count(seconds)} s`],
+    recovered: ['Ya ninguno: todos recuperados', 'ya ninguno'],
     fast: ['Reinicios rápidos', 'Rápido'],
     slow: ['Reinicios lentos', 'Lento'],
     pace(gap) {
@@ -49,6 +50,7 @@ export const load = {
     restarting: (pace) => `Los nodos se reinician, ${pace}, y el gossip lo difunde.`,
     storm: 'Los mensajes hacen largas colas y se da por muertos a nodos vivos.',
     result: (time, nodes) => `Los reinicios duraron ${time}. Por ahora, ${victims(nodes)}.`,
+    recovery: (nodes) => `Hubo ${victims(nodes)}, pero ya no queda ninguno.`,
     menu: {
       title: 'Reinicio escalonado',
       here: 'En este clúster',

@@ -9,7 +9,7 @@ import { link, newcomer, shape } from './network.js';
 /** @import { MergedWrites } from '../../engine/generated.js' */
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
-const { count, decimal, list } = numbersIn('es-ES');
+const { count, estimateText, list } = numbersIn('es-ES');
 const quote = quoteIn('es');
 
 const SPELLED = ['cero', 'uno', 'dos', 'tres', 'cuatro', 'cinco', 'seis', 'siete', 'ocho', 'nueve', 'diez'];
@@ -76,8 +76,8 @@ function update({ merge, value, isRenewal }) {
   return /[^A-Z]/.test(value) ? quote(value) : `la actualización ${value}`;
 }
 /** @param {MergedWrites} merge */
-const whenMerged = (merge) =>
-  `¿Cuándo ${merge.keeps_all ? 'tendrán' : 'conocerán'} todos ${mergedWrites(merge, true)}?`;
+const whenMerged = (merge, isBrief = true) =>
+  `¿Cuándo ${merge.keeps_all ? 'tendrán' : 'conocerán'} todos ${mergedWrites(merge, isBrief)}?`;
 /** @type {(question: ActionQuestion) => [one: string, several: string]} */
 const holdVerbs = ({ merge }) => (merge && !merge.keeps_all ? ['conoce', 'conocen'] : ['tiene', 'tienen']);
 const stored = (/** @type {ActionQuestion} */ q) => q.value ?? 'el valor';
@@ -94,7 +94,7 @@ function written(question) {
   if (items.length === writes.length && items.length <= MAX_VALUES) return list([...new Set(items)]);
   return writes.length === 2 ? 'ambas escrituras' : `las ${spelled(writes.length)} escrituras`;
 }
-const average = (/** @type {ActionQuestion} */ q) => decimal(q.average ?? 0, 1);
+const average = (/** @type {ActionQuestion} */ q) => estimateText(q.average ?? 0);
 const request = (/** @type {boolean} */ isWrite) => (isWrite ? 'escritura' : 'lectura');
 
 /** @param {ActionQuestion} question */
@@ -109,7 +109,7 @@ export const question = {
     update: {
       asks(q) {
         if (isRemoval(q)) return '¿Cuándo lo habrán borrado todos?';
-        if (q.merge) return whenMerged(q.merge);
+        if (q.merge) return whenMerged(q.merge, q.action !== 'heal' || q.merge.count > 1);
         const everyone = q.noun === 'nodes' ? 'todos' : `cada ${nounOf(q).singular}`;
         return `¿Cuándo llega ${q.action === 'inject' ? '' : `${update(q)} `}a ${everyone}?`;
       },

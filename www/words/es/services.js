@@ -35,6 +35,7 @@ export const services = {
   silentServer: (/** @type {number} */ server) => `el servidor ${server} no respondió`,
   noServer: 'sin servidor accesible',
   catalog: (service) => `Catálogo: ${service}`,
+  wholeCatalog: 'Catálogo',
   passing: 'passing',
   critical: 'critical',
   asks: (node, service) => `El nodo ${node} pregunta dónde corre ${service}.`,

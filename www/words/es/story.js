@@ -4,7 +4,7 @@ import { counterTotal, mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 
-const { count } = numbersIn('es-ES');
+const { count, list } = numbersIn('es-ES');
 
 const NODE = ['nodo', 'nodos'];
 const ROLES = { leader: ['líder', 'líderes'], master: ['maestro', 'maestros'], hub: ['servidor', 'servidores'] };
@@ -229,6 +229,12 @@ export const storyLines = {
   },
   lastTakeover: (latest, takeovers) => `${latest}, el último de ${count(takeovers)} relevos`,
   valueLost: (value, winner) => `Se perdió ${value}: queda ${winner}`,
+  lostWrites(values) {
+    if (values.length > 3) return `Se perdieron ${count(values.length)} escrituras.`;
+    return values.length === 1
+      ? `Se perdió la escritura de ${values[0]}.`
+      : `Se perdieron las escrituras de ${list(values)}.`;
+  },
   lossCaptions: {
     version: (value, winner) => `Gana la escritura posterior, ${winner}, y se pierde ${value}.`,
     timestamp: (value, winner) => `Gana la marca de tiempo posterior: queda ${winner} y se pierde ${value}.`,
@@ -238,6 +244,8 @@ export const storyLines = {
   joinStalled: (node, source) => `el nodo ${node} no puede terminar de unirse hasta que alcance al nodo ${source}`,
   ringBlocked: (member) => `el anillo no puede cambiar hasta que vuelva el nodo ${member}`,
   joined: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'unió', 'unieron')} al anillo`,
+  markedCritical: (leader, nodes) =>
+    `el líder ${leader} registró estado crítico para ${withArticle(nodes)} en el catálogo`,
   valueReturned: (value) => `Reaparece ${value}, que se había borrado`,
   stopped: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'detuvo', 'detuvieron')}`,
 };
