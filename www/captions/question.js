@@ -182,10 +182,12 @@ const isUndisturbed = ({ kind, action, start, end }) => kind === 'update' && end
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
-function lostWritesText({ merge, start }, { story }) {
+function lostWritesText({ action, merge, start, value }, { story }) {
   if (!merge || !story) return '';
   const lost = story.lines.flatMap(({ at, event }) => (at >= start && event.type === 'value-lost' ? event.value : []));
-  return lost.length > 0 ? words.storyLines.lostWrites(lost) : '';
+  // After a heal, the question's value is the winner, even if an earlier write of the same word has lost.
+  const values = [...new Set(lost)].filter((one) => action !== 'heal' || one !== value);
+  return values.length > 0 ? words.storyLines.lostWrites(values) : '';
 }
 
 /**

@@ -40,6 +40,9 @@ test('last writer: the last caption and the last line name the lost write', asyn
   }
   const { page } = await at(30, `anti-entropy; ${LAST_WRITER}; ${WRITES}; at 20s inject 2 tea`);
   assert.doesNotMatch(page.caption, /lost/);
+  const again = WRITES.replace('at 12s', 'at 8s inject 2 tea; at 10s inject 3 pizza; at 14s');
+  const { caption } = (await at(30, `anti-entropy; ${LAST_WRITER}; ${again}`)).page;
+  assert.match(caption, /seen pizza\. The writes of tea and sushi are lost\.$/);
 });
 
 test('last writer: after a heal, the count is of the nodes that hold the winner', () => {

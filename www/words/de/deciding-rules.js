@@ -32,7 +32,7 @@ export const decidingRules = {
     'Bestätigungen verkürzen die Frist',
   ],
   'skip-dead': () => [
-    'Pings und Anti-Entropie übergehen Totgesagte; nur Gossip kann sie noch kurz erreichen',
+    'Pings und Anti-Entropie übergehen Totgesagte; höchstens Gossip erreicht sie noch kurz',
     'Pings übergehen Totgesagte; nur Gossip kann sie erreichen',
     'Nur Gossip kann „Tote“ erreichen',
   ],

@@ -32,7 +32,7 @@ export const decidingRules = {
     'Confirmations shorten the timer',
   ],
   'skip-dead': () => [
-    'Pings and anti-entropy skip nodes marked dead; only gossip may reach them, briefly',
+    'Pings and anti-entropy skip nodes marked dead; at most, gossip may reach them briefly',
     'Pings skip nodes marked dead; only gossip may reach them',
     'Only gossip may reach “dead” nodes',
   ],

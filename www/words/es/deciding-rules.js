@@ -32,7 +32,7 @@ export const decidingRules = {
     'Las confirmaciones acortan el plazo',
   ],
   'skip-dead': () => [
-    'Pings y antientropía omiten a los «muertos»; solo el gossip puede llegarles, un rato',
+    'Pings y antientropía omiten a los «muertos»; a lo sumo les llega gossip un rato',
     'Los pings omiten a los «muertos»; solo puede llegarles gossip',
     'A los «muertos» solo llega gossip',
   ],
