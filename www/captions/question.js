@@ -182,11 +182,12 @@ const isUndisturbed = ({ kind, action, start, end }) => kind === 'update' && end
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
-function lostWritesText({ action, merge, start, value }, { story }) {
+function lostWritesText({ action, merge, start }, { story }) {
   if (!merge || !story) return '';
   const lost = story.lines.flatMap(({ at, event }) => (at >= start && event.type === 'value-lost' ? event.value : []));
-  // After a heal, the question's value is the winner, even if an earlier write of the same word has lost.
-  const values = [...new Set(lost)].filter((one) => action !== 'heal' || one !== value);
+  // A heal tracks only the winner, whose word survives even if an earlier write of it has lost.
+  const winner = action === 'heal' && merge.count === 1 ? merge.writes[0]?.name : undefined;
+  const values = [...new Set(lost)].filter((value) => value !== winner);
   return values.length > 0 ? words.storyLines.lostWrites(values) : '';
 }
 
