@@ -21,7 +21,7 @@ export type ActionQuestion = {
    * lower for a write in a recording of real nodes.
    */
   id: number,
-  /** The condition that is checked at each node. */
+  /** The condition that is checked at each node. `left` turns into `leader` if the leave costs the quorum. */
   kind: QuestionKind,
   /** The kind of action that raised the question. */
   action: QuestionAction,
@@ -2647,7 +2647,7 @@ export type Summary = {
 export type Takeover = {
   /**
    * When the wait for it began: the loss of the predecessor, a manual failover, or the repair that made an election
-   * possible. `None` if no command led to it, as under packet loss.
+   * possible. `None` if the cause is unknown, as under packet loss or a partial cut.
    */
   since: number | null,
   /** The time of the takeover. */

@@ -131,7 +131,7 @@ const STATEMENTS = [
   [
     'redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4',
     90,
-    ['0 of 3', 'no running node has a current copy'],
+    ['0 of 3', 'its replica has not reached the master since it started'],
   ],
   ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 20.5, ['Two masters']],
   ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 60, ['Node 4 won the vote', 'Node 1 stopped serving']],
