@@ -75,6 +75,9 @@ fn a_manual_failover_does_not_wait_for_another_shard() {
     let scenario = "protocol redis; nodes 10; seed 42; at 1s kill 5; at 15s failover 8; at 21s failover 3";
     let lines = replay_until("40s", scenario);
     assert!(lines[1].contains("node 8 replaced node 3 after 0.1") && !lines[1].contains("timed out"), "{lines:?}");
+    // Node 5 restarts only 2 s after its promotion.
+    let lines = replay_until("20s", &format!("{REDIS}; at 1s rolling 4-6 1 2s 80ms; at 1s failover 5 force"));
+    assert!(lines[1].ends_with("3 of 3 shards were served after #"), "{lines:?}");
 }
 
 /// Real Consul 1.7.3 lost its leader with a gap of 2 s, and kept it with 40 s, as in Consul's issue 21701.

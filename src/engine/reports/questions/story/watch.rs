@@ -80,8 +80,10 @@ impl Watch {
             return Some(self.count(scene));
         }
         if !question.is_answered(world) {
+            // This still reads the saved answer, which has the count from before the other outage.
+            let promotion = self.promotion(scene);
             self.answer = None;
-            return self.promotion(scene);
+            return promotion;
         }
         if self.answer.is_some() || question.expects_news(world) {
             return None;
