@@ -4,7 +4,12 @@ import { distanceTo, fullRadius, overlaps, sharedArea } from './layout/boxes.js'
 /** @import { Box } from './layout/boxes.js' */
 /** @import { Layout, Size } from './layout/layout.js' */
 /** @import { Path } from './layout/paths.js' */
-/** @typedef {{ box: Box, cost: number }} Candidate */
+/**
+ * @typedef {object} Candidate
+ * @property {Box} box
+ * @property {number} cost
+ * @property {number} [penalty] A further cost among free places. It is never a reason to hide something.
+ */
 /**
  * @typedef {object} Request
  * @property {number} count
@@ -155,8 +160,8 @@ export class Space {
     const { count, candidateAt, isRequired, sparesLines } = request;
     let [least, chosen] = [Infinity, -1];
     for (let index = 0; index < count; index += 1) {
-      const { box, cost } = candidateAt(index);
-      const base = cost - (index === current ? MOVE_COST : 0);
+      const { box, cost, penalty = 0 } = candidateAt(index);
+      const base = cost + penalty - (index === current ? MOVE_COST : 0);
       if (base >= least || !this.#suits(box, request)) continue;
       const total = base + SHAFT_COST * this.#crossings(box);
       if (sparesLines && total > base) continue;

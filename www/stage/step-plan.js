@@ -105,7 +105,8 @@ export class StepPlan {
     /** @type {(index: number) => Candidate} */
     const candidateAt = (index) => {
       const all = sightings.map((one) => one.candidateAt(index));
-      return { box: unionOf(all.map(({ box }) => box)), cost: Math.max(...all.map(({ cost }) => cost)) };
+      const penalty = Math.max(...all.map((one) => one.penalty ?? 0));
+      return { box: unionOf(all.map(({ box }) => box)), cost: Math.max(...all.map(({ cost }) => cost)), penalty };
     };
     const index = space.choose({ ...sightings[0], candidateAt });
     return index < 0 ? null : { index, room: candidateAt(index).box, from, to: heldTo ?? to };
