@@ -10,7 +10,8 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
   const panel = page.getByRole('region', { name: label('findFailure') });
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 2');
   await press(page, label('whatIf'));
-  await press(page, label('findFailure'));
+  // What if's rows are still arriving, and may move the link from under a pointer.
+  await page.getByRole('button', { name: label('findFailure'), exact: true }).press('Enter');
   for (const kind of ['partition', 'loss', 'pause']) await panel.getByLabel(say.faults[kind]).uncheck();
 
   await press(page, label('startSearch'));
