@@ -8,7 +8,7 @@ import { questionOf } from '../stage/question.js';
 async function seek({ run, journal, session, view }, us) {
   session.pause();
   await run.seek(us);
-  if (run.frame.questions?.questions[0]?.id !== view.earlierThan) view.earlierThan = null;
+  view.question.sought(run.frame);
   journal.rewind(run.frame.now);
 }
 
@@ -68,14 +68,14 @@ export const TIME = {
   end: {
     keys: ['End'],
     act(app) {
-      if (app.view.picked) app.view.earlierThan = null;
+      if (app.view.question.picked) app.view.question.showLatest();
       return seek(app, app.run.shown.seen);
     },
   },
   enter: {
     async act({ run, journal, session, view }, /** @type {number} */ branch) {
       session.pause();
-      view.earlierThan = null;
+      view.question.showLatest();
       await session.gestures.record(() => run.enter(branch));
       journal.rewind(run.frame.now - 1); // what is done there is done in this very instant
     },

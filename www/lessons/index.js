@@ -2,7 +2,7 @@
 import { el } from '../ui/dom.js';
 import { OnDemand } from '../ui/on-demand.js';
 import { HostDeck } from './host-deck.js';
-import { updateLessonCommands } from './lesson-commands.js';
+import { LessonRecord } from './lesson-commands.js';
 import { savedTaskHooks } from './saved-task.js';
 import { isFromSpeakerWindow, openSpeakerWindow } from './speaker-opener.js';
 
@@ -10,9 +10,10 @@ import { isFromSpeakerWindow, openSpeakerWindow } from './speaker-opener.js';
 export default (app) => {
   const host = el('section', { className: 'lesson', hidden: true });
   app.region('foot').append(host);
+  const record = new LessonRecord(app.run, app.view);
   const course = new OnDemand(
     () => import('./mount.js'),
-    ({ mountLessons }) => mountLessons(app, host),
+    ({ mountLessons }) => mountLessons(app, host, record),
   );
   let waitingLinks = 0;
   new HostDeck(
@@ -68,10 +69,10 @@ export default (app) => {
     sentence: () => course.value?.lessons.turn.caption ?? '',
     key: (event) => course.value?.key(event) ?? false,
     paint() {
-      updateLessonCommands(app, course.value?.lessons.track);
+      record.update(course.value?.lessons.track);
       course.value?.paint();
     },
-    ...savedTaskHooks(app, course),
+    ...savedTaskHooks(app, course, record),
     frame: () => course.value?.frame(),
     shared: () => course.value?.lessons.shared ?? null,
     figures: async () => course.value?.figures() ?? [],

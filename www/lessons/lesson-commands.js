@@ -1,30 +1,78 @@
 /** Tells a lesson's commands from the user's, so that no caption says “You” about what the lesson did. */
 import { commonPrefixLength } from '../session/undo.js';
 
-/**
- * Records which commands a lesson gave, and counts those on the current branch. The record outlasts the lesson.
- * @param {import('../app.js').App} app
- * @param {import('./track.js').Track | null | undefined} track
- */
-export function updateLessonCommands({ run, view }, track) {
-  if (track?.strayed === false) view.lessonCommands = track.moment.commands;
-  view.lessonActs = commonPrefixLength(view.lessonCommands, run.history.commands);
-}
+/** @import { LessonFacts, View } from '../session/view.js' */
 
-/**
- * Returns the hooks that keep the record with its run, also across a reload or Back.
- * @param {import('../app.js').App} app
- * @returns {import('../app.js').Hooks}
- */
-export const lessonCommandHooks = ({ run, view }) => ({
+/** Records what a lesson did to the run, and publishes that as `view.lesson`. The record outlasts the lesson. */
+export class LessonRecord {
+  #run;
+  #view;
+  /**
+   * The commands that a lesson gave in this run. Another branch may have only some.
+   * @type {string[]}
+   */
+  #commands = [];
+
+  /**
+   * @param {import('../session/run.js').Run} run
+   * @param {View} view
+   */
+  constructor(run, view) {
+    this.#run = run;
+    this.#view = view;
+  }
+
+  /**
+   * Records the commands of a lesson that is playing, and counts those on the current branch.
+   * @param {import('./track.js').Track | null | undefined} track
+   */
+  update(track) {
+    if (track?.strayed === false) this.#commands = track.moment.commands;
+    this.#publish({ acts: this.#sharedCount });
+  }
+
+  /**
+   * Notes that the run on screen is the user's from some time on.
+   * @param {number} turnStart
+   * @param {boolean} isOwnRun Whether the run was opened for the task, so that all of its commands are the lesson's.
+   */
+  handOver(turnStart, isOwnRun) {
+    if (isOwnRun) this.#commands = this.#run.history.commands;
+    this.#publish({ turnStart });
+  }
+
+  endTurn() {
+    this.#publish({ turnStart: null });
+  }
+
+  /** @param {string} task The task that the user is working on, or ''. */
+  showTask(task) {
+    this.#publish({ hasTask: task !== '' });
+  }
+
+  /** Keeps only the commands that a new run begins with, since the user may happen to repeat a later one. */
   opened() {
-    // In a new run, the user may happen to repeat a command of the lesson.
-    const shared = commonPrefixLength(view.lessonCommands, run.history.commands);
-    view.lessonCommands = view.lessonCommands.slice(0, shared);
-  },
-  remember: () => ({ lessonCommands: view.lessonCommands, turnStart: view.turnStart }),
-  recall({ lessonCommands = [], turnStart = null }) {
-    view.turnStart = turnStart;
-    view.lessonCommands = lessonCommands;
-  },
-});
+    this.#commands = this.#commands.slice(0, this.#sharedCount);
+    this.endTurn();
+  }
+
+  /** Returns the fields that are stored with a run, under their released names. */
+  save() {
+    return { lessonCommands: this.#commands, turnStart: this.#view.lesson.turnStart };
+  }
+
+  /** @param {{ lessonCommands?: string[], turnStart?: number | null }} saved */
+  load({ lessonCommands = [], turnStart = null }) {
+    this.#commands = lessonCommands;
+    this.#publish({ turnStart });
+  }
+
+  get #sharedCount() {
+    return commonPrefixLength(this.#commands, this.#run.history.commands);
+  }
+
+  /** @param {Partial<LessonFacts>} changes */
+  #publish(changes) {
+    this.#view.lesson = Object.freeze({ ...this.#view.lesson, ...changes });
+  }
+}

@@ -21,6 +21,7 @@ function lacksWall({ run, stage }) {
 export class Turn {
   #app;
   #lessons;
+  #record;
   /**
    * The lesson that has handed over.
    * @type {Track | null}
@@ -39,10 +40,12 @@ export class Turn {
   /**
    * @param {import('../app.js').App} app
    * @param {import('./lessons.js').Lessons} lessons
+   * @param {import('./lesson-commands.js').LessonRecord} record
    */
-  constructor(app, lessons) {
+  constructor(app, lessons, record) {
     this.#app = app;
     this.#lessons = lessons;
+    this.#record = record;
   }
 
   get isOn() {
@@ -63,7 +66,7 @@ export class Turn {
   get hasOtherRun() {
     const { run, view } = this.#app;
     if (this.isAtSlider) return false;
-    return view.turnStart === null || run.acts.slice(view.lessonActs).some(({ verb }) => verb === 'set');
+    return view.lesson.turnStart === null || run.acts.slice(view.lesson.acts).some(({ verb }) => verb === 'set');
   }
 
   toggleAnswer() {
@@ -80,10 +83,10 @@ export class Turn {
   get caption() {
     const { run, view } = this.#app;
     // One node's view and a chosen line of the story need their own captions.
-    if (view.eyes || view.picked) return '';
+    if (view.eyes || view.question.picked) return '';
     // The run's captions need a stage that shows its questions.
-    const isDue = run.acts.length === view.lessonActs || this.#views || view.isPlain;
-    return view.turnStart !== null && isDue ? this.task : '';
+    const isDue = run.acts.length === view.lesson.acts || this.#views || view.isPlain;
+    return view.lesson.turnStart !== null && isDue ? this.task : '';
   }
 
   /** Opens the place where the task can be done. */
@@ -126,8 +129,8 @@ export class Turn {
    */
   async end() {
     const app = this.#app;
-    const needsPicture = this.isOn && app.view.turnStart !== null && this.#track?.lesson.nextView?.isPlain;
-    app.view.turnStart = null;
+    const needsPicture = this.isOn && app.view.lesson.turnStart !== null && this.#track?.lesson.nextView?.isPlain;
+    this.#record.endTurn();
     if (needsPicture) await app.fresh(app.setup, false);
   }
 
@@ -150,8 +153,7 @@ export class Turn {
     else if (!(await app.open(setup, { paused: true, isDetour: false }))) return;
     this.#track = track;
     this.#protocol = app.setup.protocol;
-    if (needsOwnRun) app.view.lessonCommands = app.run.history.commands;
-    app.view.turnStart = needsOwnRun ? at : app.run.shown.now;
+    this.#record.handOver(needsOwnRun ? at : app.run.shown.now, needsOwnRun);
     this.#isRegrouped = false;
     this.#keepPicture();
     app.refresh();
@@ -165,7 +167,7 @@ export class Turn {
     if (!track) return;
     if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
-    this.#app.view.hasTask = this.task !== '';
+    this.#record.showTask(this.task);
     this.#showViews();
     this.#keepPicture();
   }
@@ -174,7 +176,7 @@ export class Turn {
   #keepPicture() {
     const { view, run } = this.#app;
     this.#isRegrouped = run.shown.cut && (this.#isRegrouped || Boolean(lacksWall(this.#app)));
-    const isWanted = view.turnStart !== null && view.arrange === 'usual' && !this.#isRegrouped;
+    const isWanted = view.lesson.turnStart !== null && view.arrange === 'usual' && !this.#isRegrouped;
     const picture = isWanted ? this.#track?.taskView : undefined;
     // Free play hides no node.
     const fits = Object.keys(picture?.places ?? {}).length === run.shown.nodes;
@@ -189,7 +191,7 @@ export class Turn {
   /** Tools that change the settings need the stage, and the task's views may not suit their runs. */
   get #views() {
     const { view, session } = this.#app;
-    const isWanted = view.turnStart !== null && !session.modes.has('what-if', 'workbench', 'compare');
+    const isWanted = view.lesson.turnStart !== null && !session.modes.has('what-if', 'workbench', 'compare');
     return isWanted ? this.#track?.lesson.nextShow : undefined;
   }
 

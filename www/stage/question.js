@@ -9,7 +9,7 @@ import { since } from './scene.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
 /** @import { View } from '../session/view.js' */
-/** @typedef {Pick<View, 'asks' | 'since' | 'at' | 'isPlain' | 'earlierThan' | 'missing'>} QuestionView */
+/** @typedef {Pick<View, 'asks' | 'since' | 'at' | 'isPlain' | 'question' | 'missing'>} QuestionView */
 
 const SECOND_US = 1e6;
 /** How long a reply stands before the question returns, at the usual speed. */
@@ -63,7 +63,7 @@ export function questionsOf(frame, view) {
   const all = ((showsQuestions(view) && frame.questions?.questions) || []).map((one) =>
     withRenewal(withLeavers(withoutMergedWord(one, frame), frame), frame),
   );
-  return all.length > 1 && all[0].id === view.earlierThan ? [all[1], all[0]] : all;
+  return all.length > 1 && all[0].id === view.question.earlierThan ? [all[1], all[0]] : all;
 }
 
 /**

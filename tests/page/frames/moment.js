@@ -7,7 +7,8 @@ import { FreePlay } from './free-play.js';
 export async function at(seconds, scenario, isEarlier = false) {
   const page = await FreePlay.start(`protocol ${scenario}`);
   await page.run.seek(seconds * 1e6);
-  if (isEarlier) page.view.earlierThan = page.question.id;
+  const { questions } = page.run.shown.questions;
+  if (isEarlier) page.view.question.pick({}, questions, (question) => question === questions[1]);
   for (let i = 0; i < 20; i += 1) await page.tick(0);
   const frame = page.run.shown;
   const question = questionOf(frame, page.view);

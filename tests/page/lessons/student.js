@@ -38,7 +38,7 @@ export function pressInLesson(label) {
 export async function beginTask(lesson) {
   await openStep(lesson, lesson.steps.at(-1).name);
   pressInLesson(words.lesson.playOn);
-  await until(() => app.view.hasTask && app.run.playing);
+  await until(() => app.view.lesson.hasTask && app.run.playing);
   await frame();
   await frame(GLIDE_MS);
 }

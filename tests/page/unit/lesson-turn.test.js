@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import recovery from '../../../www/lessons/course/node-3-returns.js';
 import riak from '../../../www/lessons/course/riak.js';
-import { lessonCommandHooks, updateLessonCommands } from '../../../www/lessons/lesson-commands.js';
+import { LessonRecord } from '../../../www/lessons/lesson-commands.js';
 import { drawTimerRing } from '../../../www/stage/marks/timer.js';
 import { FreePlay } from '../frames/free-play.js';
 import { play } from '../views/render.js';
@@ -14,7 +14,7 @@ test('a caption says “You” only about the actions that follow the lesson’s
   const page = await FreePlay.start('protocol swim; nodes 6; seed 1');
   await page.run.command('kill 3');
   assert.match(page.caption, /^You killed node 3\./);
-  page.view.lessonActs = 1;
+  page.view.lesson = { ...page.view.lesson, acts: 1 };
   assert.doesNotMatch(page.caption, /You/);
   await page.run.seek(1000);
   await page.run.command('kill 5');
@@ -25,7 +25,7 @@ test('a caption says “You” only about the actions that follow the lesson’s
 test('the arrows of messages from before the handover are left out', () => {
   const { engine } = play('protocol rumor; nodes 8; seed 1; at 0s inject 1 pizza', 30);
   const causesAfter = (turnStart) =>
-    stageOf(engine, STAGES.lesson, { asks: true, turnStart })().scene.arrows.filter(({ isCause }) => isCause);
+    stageOf(engine, STAGES.lesson, { asks: true, lesson: { turnStart } })().scene.arrows.filter((one) => one.isCause);
   const all = causesAfter(null);
   assert.equal(all.length, 7);
   assert.deepEqual(causesAfter(30e6), []);
@@ -36,14 +36,16 @@ test('the arrows of messages from before the handover are left out', () => {
 
 test('a lesson’s commands stay its own after a visit to another branch, but not in a new run', () => {
   const script = ['0s inject 1', '2s kill 3'];
-  const app = { run: {}, view: { lessonCommands: script } };
+  const app = { run: {}, view: {} };
+  const record = new LessonRecord(app.run, app.view);
+  record.load({ lessonCommands: script });
   const countIn = (commands) => {
     app.run.history = { commands };
-    updateLessonCommands(app, null);
-    return app.view.lessonActs;
+    record.update(null);
+    return app.view.lesson.acts;
   };
   assert.deepEqual([['0s inject 1', '1s kill 2'], script, []].map(countIn), [1, 2, 0]);
-  lessonCommandHooks(app).opened();
+  record.opened();
   assert.equal(countIn(script), 0);
 });
 

@@ -110,7 +110,7 @@ test('a step is no longer the caption after a handover, or during a long wait', 
   const scenario = 'consul; nodes 6; seed 66; at 110ms isolate 5; at 110ms kill 2';
   const { page } = await at(8, scenario);
   assert.match(page.caption, /declares node 2 dead/);
-  page.view.handedOverAt = 8e6;
+  page.view.question = { earlierThan: null, handedOverAt: 8e6 };
   assert.match(page.caption, /^You killed node 2/);
   assert.equal((await at(20, scenario)).page.caption, 'When does everyone know?');
 });

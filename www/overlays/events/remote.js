@@ -3,6 +3,7 @@ import { showsQuestions } from '../../stage/question.js';
 import { tellsOf } from './story.js';
 
 /** @import { App, Hooks } from '../../app.js' */
+/** @import { ActionQuestion } from '../../engine/types.js' */
 /** @import { Column } from './column.js' */
 /** @typedef {{ line: number, at: number }} Place A line of the story, or -1 for none, and a moment. */
 
@@ -66,9 +67,8 @@ async function visit({ gate, run, view }, column, { line, at }) {
   if (run.shown.now !== at) return;
   const { story, questions } = run.shown;
   const picked = story?.lines[line];
-  const [latest, earlier] = questions?.questions ?? [];
-  view.picked = picked ? { line, at, acts: run.acts } : null;
-  view.earlierThan = picked && !tellsOf(latest, picked) && tellsOf(earlier, picked) ? latest.id : null;
+  const tellsOfLine = (/** @type {ActionQuestion} */ question) => picked !== undefined && tellsOf(question, picked);
+  view.question.pick(picked ? { line, at, acts: run.acts } : null, questions?.questions ?? [], tellsOfLine);
   column.update();
 }
 

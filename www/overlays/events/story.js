@@ -109,9 +109,9 @@ export class Story {
     const happened = showsQuestions(view) ? all : [];
     this.happened = happened.length;
     this.lines = showsQuestions(view) ? [...all, ...this.#seen.entries.slice(all.length)] : [];
-    const setupEnd = Math.min(view.turnStart ?? -1, (run.acts[view.lessonActs]?.at ?? Infinity) - 1);
+    const setupEnd = Math.min(view.lesson.turnStart ?? -1, (run.acts[view.lesson.acts]?.at ?? Infinity) - 1);
     this.first = this.lines.findLastIndex(({ at }) => at <= setupEnd) + 1;
-    const { picked } = view;
+    const { picked } = view.question;
     this.isPicked = picked?.acts === run.acts && picked.at === now && picked.line < happened.length;
     this.current = picked && this.isPicked ? picked.line : this.#defaultLine(happened);
   }
@@ -125,7 +125,7 @@ export class Story {
     if (!question || own < 0) return latest;
     // An action without a question, such as most settings, does not interrupt the steps of the one before.
     const outlastsLatest = lines[own].is_open || (question.end ?? 0) > lines[latest].at;
-    return view.earlierThan !== null || outlastsLatest ? own : latest;
+    return view.question.earlierThan !== null || outlastsLatest ? own : latest;
   }
 
   /**

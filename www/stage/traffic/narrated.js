@@ -121,7 +121,7 @@ function visibleArrows(scene) {
   const narrative = narrativeOf({ question, frame: flights });
   // These arrangements draw the update's path themselves.
   if (!narrative || layout.style === 'dots' || view.paths || view.arrange === 'tree') return [];
-  const turnStart = view.turnStart ?? Infinity;
+  const turnStart = view.lesson.turnStart ?? Infinity;
   const all = arrowsAt(narrative, clock)
     .filter(({ sent, arrives }) => (clock < turnStart || sent > turnStart) && !isCleared(scene, arrives))
     // The clock runs slightly ahead of the engine, and an instantaneous message must wait for its transit.

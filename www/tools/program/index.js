@@ -43,10 +43,7 @@ export default (app) => {
       if (app.protocol.name === 'program') editor.loadInBackground(app);
       editor.value?.stepper.reset();
     },
-    /** A failed test's key would hide what the user's own command does. */
-    async command() {
-      app.view.missing = null;
-    },
+    command: async () => editor.value?.hideMissingKey(),
     headline: () => editor.value?.stepper.caption ?? '',
     key: (event) => editor.value?.stepper.key(event) ?? false,
     paint() {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Handover } from '../../../www/overlays/handover/handover.js';
+import { ShownQuestion } from '../../../www/session/shown-question.js';
 
 const READING_MS = 3000;
 const update = { id: 0, start: 1, command: 'inject 1', state: 'open' };
@@ -9,16 +9,15 @@ const partition = { id: 0, start: 1, command: 'isolate 1', state: 'open' };
 const stuck = { id: 1, start: 2, command: 'inject 1', state: 'stuck' };
 const answered = (question) => ({ ...question, state: 'answered' });
 
-/** Returns a view, and a function that plays questions for a while and returns the command on the stage. */
+/** Returns a shown question, and a function that plays questions for a while and returns the command on the stage. */
 function stage() {
-  const view = { earlierThan: null };
-  const handover = new Handover(view);
+  const shown = new ShownQuestion();
   function play(questions, now, ms = 0) {
-    handover.follow(questions, now);
-    handover.idle(questions, ms, READING_MS);
-    return questions[view.earlierThan === questions[0].id ? 1 : 0].command;
+    shown.follow(questions, now);
+    shown.idle(questions, ms, READING_MS);
+    return questions[shown.earlierThan === questions[0].id ? 1 : 0].command;
   }
-  return { view, play };
+  return { shown, play };
 }
 
 test('an interrupted update stays until its answer has been read', () => {
@@ -36,14 +35,13 @@ test('the stage does not turn back to an open question by itself', () => {
 });
 
 test('a line that the user has picked decides the question, until playback has shown its answer', () => {
-  const { view, play } = stage();
-  view.picked = { at: 2 };
+  const { shown, play } = stage();
+  shown.pick({ at: 2 }, [kill, update], (question) => question === kill);
   assert.equal(play([kill, update], 2), 'kill 1');
-  Object.assign(view, { picked: { at: 5 }, earlierThan: stuck.id });
+  shown.pick({ at: 5 }, [stuck, partition], (question) => question === partition);
   assert.equal(play([stuck, answered(partition)], 5), 'isolate 1');
-  view.picked = null;
   assert.equal(play([stuck, answered(partition)], 6, 4000), 'inject 1');
-  assert.equal(view.handedOverAt, 6);
+  assert.equal(shown.handedOverAt, 6);
 });
 
 test('a kill that changed nothing does not take the stage from an answer', () => {
