@@ -13,10 +13,11 @@ const root = fileURLToPath(new URL('..', import.meta.url));
  * @property {string} [name] The prefix of the vendored files; the package name by default.
  * @property {Record<string, string>} [copy] Files of the package, by the suffix they get after the version.
  * @property {string} [entry] The source of a module that is bundled with everything it imports.
+ * @property {boolean} [hasTypes] Whether the bundle gets a declaration file that re-exports the package's types.
  */
 
 /**
- * Bundles the named exports of a d3 package and copies its type declarations.
+ * Bundles the named exports of a d3 package.
  * @param {string} from
  * @param {string} names
  * @returns {Library}
@@ -24,7 +25,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const d3 = (from, names) => ({
   from,
   entry: `export ${names} from '${from}';`,
-  copy: { '.d.ts': `../@types/${from}/index.d.ts` },
+  hasTypes: true,
 });
 
 /** @type {Library[]} */
@@ -48,7 +49,7 @@ const LIBRARIES = [
       import 'prism-code-editor/prism/languages/python';
       import 'prism-code-editor/languages/python';`,
   },
-  { from: 'marked', entry: "export { Lexer } from 'marked';", copy: { '.d.ts': 'lib/marked.d.ts' } },
+  { from: 'marked', entry: "export { Lexer } from 'marked';", hasTypes: true },
   {
     from: '@oddbird/popover-polyfill',
     name: 'popover-polyfill',
@@ -82,13 +83,14 @@ async function bundle(contents) {
  * @param {Library} library
  * @returns {Promise<Map<string, Buffer>>}
  */
-async function filesOf({ from, name = from, copy = {}, entry }) {
+async function filesOf({ from, name = from, copy = {}, entry, hasTypes = false }) {
   const read = (/** @type {string[]} */ ...path) => readFile(join(root, 'node_modules', ...path));
   const { version } = JSON.parse(String(await read(from, 'package.json')));
   const files = new Map();
   for (const [suffix, path] of Object.entries(copy)) files.set(`${name}-${version}${suffix}`, await read(from, path));
   const bundled = entry ? await bundle(entry) : undefined;
   if (bundled) files.set(`${name}-${version}.js`, bundled.code);
+  if (hasTypes) files.set(`${name}-${version}.d.ts`, Buffer.from(`export * from '${from}';\n`));
   const licenses = await Promise.all([from, ...(bundled?.packages ?? [])].map((one) => read(one, 'LICENSE')));
   return files.set(`${name}-LICENSE`, Buffer.from([...new Set(licenses.map(String))].join('\n')));
 }
