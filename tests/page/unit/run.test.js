@@ -21,13 +21,13 @@ test('frames tell what the stage needs, and the engine is asked only for what di
   await run.create(/** @type {any} */ ({}));
   asked.length = 0;
   const needs = { endings: false, tables: [], eyes: 0, about: 0 };
-  run.heed(needs);
+  run.subscriptions.heed(needs);
   await new Promise(setImmediate);
   assert.deepEqual(asked, ['cuts']);
   assert.equal(run.cuts, sides);
-  run.heed(needs);
-  run.heed({ ...needs, eyes: 2 });
-  run.heed({ ...needs, eyes: 2, tables: [3, 4] });
+  run.subscriptions.heed(needs);
+  run.subscriptions.heed({ ...needs, eyes: 2 });
+  run.subscriptions.heed({ ...needs, eyes: 2, tables: [3, 4] });
   await new Promise(setImmediate);
   assert.deepEqual(asked.slice(1).map((one) => one.split(' ')[0]), ['regard', 'look']);
 });
@@ -40,7 +40,7 @@ test('a run at rest asks once for the story that its frame lacks', async () => {
   };
   const run = new Run({ ask });
   await run.create({});
-  for (const _ of [1, 2]) await run.heed({ endings: false, tables: [], eyes: 0, about: 0 });
+  for (const _ of [1, 2]) await run.subscriptions.heed({ endings: false, tables: [], eyes: 0, about: 0 });
   assert.deepEqual(asked, ['create', 'story']);
   assert.equal(run.shown.story, story);
 });
@@ -53,11 +53,11 @@ test('while one of two new runs has opened, the other is not asked about its nod
   const [first, second] = [run.create({}), run.create({})];
   asked[0].resolve({ frame: { now: 0, nodes: 4, story }, tables: [] });
   await first;
-  run.heed(needs);
+  run.subscriptions.heed(needs);
   asked[1].resolve({ frame: { now: 0, nodes: 3, story }, tables: [] });
   await second;
   assert.deepEqual(asked.map(({ name }) => name), ['create', 'create']);
-  run.heed({ ...needs, tables: [1, 2, 3] });
+  run.subscriptions.heed({ ...needs, tables: [1, 2, 3] });
   assert.equal(asked.at(-1).name, 'look');
 });
 

@@ -144,7 +144,7 @@ test('frames follow an added node and its link through rewinds, undo and a switc
   const contacts = () => run.frame.edges.filter((edge) => edge.includes(21)).map((edge) => Math.min(...edge));
   await run.seek(2 * SECOND);
   await give('add-node via 7');
-  await Promise.all([run.look([1, 21]), run.regard(1, 0)]);
+  await Promise.all([run.subscriptions.look([1, 21]), run.subscriptions.regard(1, 0)]);
   assert.deepEqual([contacts(), run.tables.length, run.frame.sight.length], [[7], 2, 21]);
   await run.seek(SECOND);
   assert.deepEqual([contacts(), run.tables.length, run.frame.sight.length], [[], 1, 20]);
