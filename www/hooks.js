@@ -22,7 +22,7 @@
  * @property {() => void} [captionChanged]  A new caption is about to be fitted into its line.
  * @property {() => string} [headline]  A caption that replaces even the activity's; '' = nothing to say.
  * @property {() => string} [sentence]  A caption that replaces the run's own, if the activity has none.
- * @property {(press: import('./ui/keys.js').KeyPress) => boolean} [key]  Whether it took the key.
+ * @property {(press: import('./actions/keys.js').KeyPress) => boolean} [key]  Whether it took the key.
  * @property {(text: string) => Promise<void>} [command]  A command that the run has just obeyed, for other runs on screen.
  * @property {() => { label: string, ending: string, make: () => Promise<Blob> }[]} [exports]  What can be taken home of it.
  * @property {() => Promise<import('./views/slides/types.js').SlideFigure[]>} [figures]  What Share can export for slides.

@@ -2,7 +2,6 @@
 import { el } from '../ui/dom.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { ViewHost } from '../views/host.js';
-import { shownViews } from '../views/stage-views.js';
 import { legend } from './legend.js';
 import { ScrollCue } from './scroll-cue.js';
 import { summary } from './summary.js';
@@ -55,7 +54,7 @@ export class Board {
 
   update() {
     // Views that the visitor opens, such as the answer to “Why?”, take the board's place.
-    const track = this.#lessons.track?.strayed === false && !shownViews() ? this.#lessons.track : null;
+    const track = this.#lessons.track?.strayed === false && !this.#app.stageViews.shown ? this.#lessons.track : null;
     if (track !== this.#track) this.#clear();
     this.#track = track;
     this.#host.classList.toggle('moving', Boolean(track?.moving));

@@ -6,6 +6,21 @@ import { LessonRecord } from './lesson-commands.js';
 import { savedTaskHooks } from './saved-task.js';
 import { isFromSpeakerWindow, openSpeakerWindow } from './speaker-opener.js';
 
+/**
+ * Loads the course when the speaker's window calls, or when a file is dragged in.
+ * @param {import('../app.js').App} app
+ * @param {OnDemand<any, ReturnType<typeof import('./mount.js').mountLessons>>} course
+ */
+function loadOnOutsideEvents(app, course) {
+  const loadCourse = () => course.loadInBackground(app.notice, () => app.refresh());
+  // The speaker's window outlives a reload of this one, and keeps asking until it gets an answer.
+  addEventListener('message', (event) => isFromSpeakerWindow(event) && loadCourse());
+  document.addEventListener('dragenter', async () => {
+    await loadCourse();
+    course.value?.lessons.loader.prepare();
+  });
+}
+
 /** @type {import('../app.js').Part} */
 export default (app) => {
   const host = el('section', { className: 'lesson', hidden: true });
@@ -21,12 +36,7 @@ export default (app) => {
     () => course.value?.lessons,
     () => waitingLinks > 0,
   );
-  // The speaker's window outlives a reload of this one, and keeps asking until it gets an answer.
-  addEventListener('message', (event) => isFromSpeakerWindow(event) && course.loadInBackground(app));
-  document.addEventListener('dragenter', async () => {
-    await course.loadInBackground(app);
-    course.value?.lessons.loader.prepare();
-  });
+  loadOnOutsideEvents(app, course);
   app.files.onImages = async (images) => (await course.load()).teaching.addImages(images);
 
   /**

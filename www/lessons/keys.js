@@ -5,7 +5,7 @@ const LETTERS = 'abcde';
 /**
  * Returns whether the key was meant for the lesson.
  * @param {import('./lessons.js').Lessons} lessons
- * @param {import('../ui/keys.js').KeyPress} event
+ * @param {import('../actions/keys.js').KeyPress} event
  * @param {boolean} isFreePlay Whether the lesson is only on offer, beside another run.
  */
 export function pressKey(lessons, { key, repeat, target }, isFreePlay) {

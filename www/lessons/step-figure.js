@@ -22,7 +22,8 @@ export function stepFigure({ track, app }) {
     });
   if (shows.includes('stage')) {
     const others = panels.reduce((sum, { weight }) => sum + weight, 0) || 1;
-    panels.unshift({ ...stagePanel(app, track.view), weight: (others * STAGE_SHARE) / (1 - STAGE_SHARE) });
+    const stage = stagePanel(app.run, track.view, app.repertoire);
+    panels.unshift({ ...stage, weight: (others * STAGE_SHARE) / (1 - STAGE_SHARE) });
   }
   return {
     name: `step-${stepNumber(track.lesson.id, place)}`,

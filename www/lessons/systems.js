@@ -1,5 +1,5 @@
 /** What the lessons lead to: real systems, each one press away as a cluster to play with, and the visitor's own. */
-import { button } from '../ui/ui.js';
+import { button } from '../actions/buttons.js';
 import { html } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 import { way } from './strip.js';

@@ -1,7 +1,6 @@
 /** “Your turn”: a finished lesson hands over the controls, and keeps its task and the next lesson on screen. */
 import { fitsStraightWall, sidesOf } from '../stage/layout/sides.js';
 import { isTouchDevice } from '../ui/pointer.js';
-import { showViews } from '../views/stage-views.js';
 import { words } from '../words/words.js';
 import { filled, wordsOf } from './takes.js';
 import { kindsOf, resolveSpec } from './view-specs.js';
@@ -198,7 +197,7 @@ export class Turn {
   #showViews() {
     const track = this.#track;
     const views = track && this.#views?.map((spec) => resolveSpec(spec, track));
-    showViews(this.#app, 'turn', track && views ? { views, kinds: kindsOf(track.lesson) } : null);
+    this.#app.stageViews.show('turn', track && views ? { views, kinds: kindsOf(track.lesson) } : null);
   }
 
   get #showsWhatIf() {

@@ -1,5 +1,5 @@
 /** In which language the page speaks: the address wins over what was chosen last time, and that over the browser. */
-import { AVAILABLE_LANGUAGES, decimal, loadLanguage, speak, spokenOf, translated, words } from '../words/words.js';
+import { decimal, loadLanguage, speak, spokenOf, translated, words } from '../words/words.js';
 import { failLoad } from './on-demand.js';
 import { browserStorage } from './storage.js';
 
@@ -23,6 +23,16 @@ async function change(tag) {
   return true;
 }
 
+/**
+ * Switches to a language and remembers it. Resolves to false if another was chosen while it loaded.
+ * @param {string} tag
+ */
+export async function chooseLanguage(tag) {
+  if (!(await change(tag))) return false;
+  browserStorage.set(LANGUAGE, tag);
+  return true;
+}
+
 /** @param {URLSearchParams} query */
 export const setUpLanguage = (query) => change(spokenOf([query.get('lang') ?? '', browserStorage.get(LANGUAGE) ?? '', ...navigator.languages]));
 
@@ -42,15 +52,3 @@ export function inLanguage(thing) {
   }
   return thing;
 }
-
-/** A row in the menu for each language, under its own name. @type {Record<string, import('../actions/gate.js').Action>} */
-export const SPEAK = Object.fromEntries(Object.entries(AVAILABLE_LANGUAGES).map(([tag, { name }]) => [name, {
-  needs: 'nothing',
-  place: 'more',
-  on: () => words.name === name,
-  async act(app) {
-    if (!(await change(tag))) return;
-    browserStorage.set(LANGUAGE, tag);
-    app.restyle();
-  },
-}]));

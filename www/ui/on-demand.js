@@ -48,16 +48,17 @@ export class OnDemand {
 
   /**
    * Starts loading for a caller that cannot wait. Repaints the page afterward, or shows the failure once.
-   * @param {Pick<import('../app.js').App, 'refresh' | 'notice'>} app
+   * @param {import('./notice.js').Notice} notice
+   * @param {() => void} refresh
    */
-  async loadInBackground(app) {
+  async loadInBackground(notice, refresh) {
     if (this.#loading) return;
     try {
       await this.load();
-      app.refresh();
+      refresh();
     } catch (error) {
       if (!(error instanceof LoadError)) throw error;
-      app.notice.show(error.message, []);
+      notice.show(error.message, []);
     }
   }
 }

@@ -275,7 +275,7 @@ export interface HostOptions {
   kinds?: Record<string, ViewKind>;
 }
 
-/** What `showViews` (stage-views.js) puts in the stage's place. */
+/** What `StageViews` (stage-views.js) puts in the stage's place. */
 export interface Composition extends HostOptions {
   views: ViewSpec[];
   /** The share of the width that the cluster stage keeps, on the left. Default: 0. Phones drop the stage. */

@@ -6,7 +6,6 @@ import { OPENING, openingAt } from '../../../www/session/opening.js';
 import { stopRuleLine } from '../../../www/stage/stop-rule.js';
 import { variablesOf, varied } from '../../../www/tools/compare/variables.js';
 import { wasOpen } from '../../../www/tools/workbench/open.js';
-import { shownViews } from '../../../www/views/stage-views.js';
 import { words } from '../../../www/words/words.js';
 import { app, caption, frame, open, press } from '../app/app.js';
 import { loadEngine } from '../lessons/engine.js';
@@ -42,11 +41,11 @@ test('What if hides the workbench and its view, and closing it brings them back'
   await click('#views-tab-state');
   await press('whatIf');
   assert.equal(await onScreen(), 'What if');
-  assert.equal(shownViews(), undefined);
+  assert.equal(app.stageViews.shown, undefined);
   assert.ok(wasOpen(), 'the preference stays');
   await press('whatIf');
   assert.equal(await onScreen(), 'workbench');
-  assert.equal(shownViews().views[0].kind, 'state');
+  assert.equal(app.stageViews.shown.views[0].kind, 'state');
   await click('#views-tab-cluster');
 });
 

@@ -1,6 +1,7 @@
 /** The card's element: a small dialog beside its subject, or a sheet on a phone. */
+
+import { sidewaysPageKey } from '../../actions/keys.js';
 import { el } from '../../ui/dom.js';
-import { sidewaysPageKey } from '../../ui/keys.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { placeCard } from './placement.js';

@@ -1,7 +1,8 @@
 /** The menu of Rolling restart. */
+
+import { button } from '../../actions/buttons.js';
 import { el } from '../../ui/dom.js';
 import { handleMenuKey } from '../../ui/menu-keys.js';
-import { button } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { scopeText } from './rolling.js';

@@ -18,7 +18,7 @@ export default (page) => ({
   frame() {
     for (const frame of [page.run.shown, page.beside?.run.shown]) {
       if (!frame || !needsForceLayout(frame)) continue;
-      if (!forceLayout.value) forceLayout.loadInBackground(page);
+      if (!forceLayout.value) forceLayout.loadInBackground(page.notice, () => page.refresh());
       else if (!forceLayout.value.advanceForce(...foundingGraph(frame))) frameLoop.wake();
     }
   },

@@ -5,7 +5,8 @@
 import { el } from '../../ui/dom.js';
 import { NODE, heardLast } from '../../engine/frame.js';
 import { frameLoop } from '../../ui/frame-loop.js';
-import { button, keepFocus, picture } from '../../ui/ui.js';
+import { button } from '../../actions/buttons.js';
+import { keepFocus, picture } from '../../ui/ui.js';
 import { html, nothing, render, svg } from '../../vendor/lit-html-3.3.3.js';
 import { count, decimal, words } from '../../words/words.js';
 import { placeDisc } from './disc.js';

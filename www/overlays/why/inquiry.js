@@ -5,7 +5,6 @@ import { byId, el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { chartView } from '../../views/chart.js';
 import { detectedCrash, updateText } from '../../views/sequence/text.js';
-import { showViews } from '../../views/stage-views.js';
 import { translated, words } from '../../words/words.js';
 
 /** @import { About, Claim, WhyQuery } from '../../views/trace.js' */
@@ -113,7 +112,7 @@ export class Inquiry {
 
   /** @param {Open} open */
   async #answer(open) {
-    showViews(this.#app, 'why', null);
+    this.#app.stageViews.show('why', null);
     while (this.#open === open && open.progress !== null) {
       const { progress, result } = await this.#app.client.ask('why', open.query);
       open.progress = result ? null : progress;
@@ -122,7 +121,7 @@ export class Inquiry {
       open.claim ??= result.claim;
       const charts = this.#bar.clientWidth >= WIDE_PX ? detectorCharts(result) : [];
       const views = [{ kind: 'sequence', explanation: result, weight: 1.8 }, ...charts];
-      showViews(this.#app, 'why', { views, kinds: { chart: shiftedChart } });
+      this.#app.stageViews.show('why', { views, kinds: { chart: shiftedChart } });
     }
   }
 
@@ -140,7 +139,7 @@ export class Inquiry {
     const hadFocus = this.#bar.contains(document.activeElement);
     this.#cancel();
     this.#bar.hidden = true;
-    showViews(this.#app, 'why', null);
+    this.#app.stageViews.show('why', null);
     if (hadFocus && this.#opener instanceof HTMLElement) this.#opener.focus();
     if (resumes && this.#wasPlaying) this.#app.session.play();
     this.#app.refresh();

@@ -1,5 +1,5 @@
 /** Help's first tab: the gestures, what each tool is for, and real nodes. */
-import { named } from '../../ui/ui.js';
+import { named } from '../../actions/buttons.js';
 import { html } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 

@@ -1,7 +1,8 @@
 /** The Help dialog: gestures and tools, keys, URL parameters, and how the simulation works. */
+
+import { named } from '../../actions/buttons.js';
 import { Dialog } from '../../ui/dialog.js';
 import { HIDEABLE } from '../../ui/look.js';
-import { named } from '../../ui/ui.js';
 import { html } from '../../vendor/lit-html-3.3.3.js';
 import { AVAILABLE_LANGUAGES, words } from '../../words/words.js';
 import { basics } from './basics.js';

@@ -1,5 +1,6 @@
 /** Help's list of keys, in groups. */
-import { keySign, named } from '../../ui/ui.js';
+import { named } from '../../actions/buttons.js';
+import { keySign } from '../../ui/ui.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 

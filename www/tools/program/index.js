@@ -40,7 +40,7 @@ export default (app) => {
     },
     opened() {
       // The Code view of a program is the stepper, with or without the editor.
-      if (app.protocol.name === 'program') editor.loadInBackground(app);
+      if (app.protocol.name === 'program') editor.loadInBackground(app.notice, () => app.refresh());
       editor.value?.stepper.reset();
     },
     command: async () => editor.value?.hideMissingKey(),

@@ -1,7 +1,8 @@
 /** Below the stage: which moment it shows, and what the nodes hold and print there, for whoever looks for a mistake. */
 import { factsOf } from '../../engine/facts.js';
 import { el } from '../../ui/dom.js';
-import { button, picture } from '../../ui/ui.js';
+import { button } from '../../actions/buttons.js';
+import { picture } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, seconds, words } from '../../words/words.js';
 

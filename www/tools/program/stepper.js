@@ -5,7 +5,6 @@
 import { byId, el } from '../../ui/dom.js';
 import { keepFocus } from '../../ui/ui.js';
 import { render } from '../../vendor/lit-html-3.3.3.js';
-import { shownViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
 import { caption, isFinished } from './step-text.js';
 import { revealStep, stepperPanels } from './stepper-panels.js';
@@ -23,9 +22,12 @@ const KEYS = { ArrowLeft: 'back', PageUp: 'back', ArrowRight: 'line', PageDown: 
 /** A step number past the end of any call. */
 const LAST_STEP = 1e9;
 
-/** Returns the spec of the Code view, if that is open. */
-const codeView = () =>
-  /** @type {{ node?: number } | undefined} */ (shownViews()?.views.find(({ kind }) => kind === 'code'));
+/**
+ * Returns the spec of the Code view, if that is open.
+ * @param {import('../../app.js').App} app
+ */
+const codeView = ({ stageViews }) =>
+  /** @type {{ node?: number } | undefined} */ (stageViews.shown?.views.find(({ kind }) => kind === 'code'));
 
 export class Stepper {
   #app;
@@ -63,12 +65,12 @@ export class Stepper {
   }
 
   get isShown() {
-    return this.#origin !== null || (codeView() !== undefined && this.#app.protocol.name === 'program');
+    return this.#origin !== null || (codeView(this.#app) !== undefined && this.#app.protocol.name === 'program');
   }
 
   /** The node that the Code view or the user has chosen, or else the one that is followed already. */
   get #wantedNode() {
-    return codeView()?.node || this.#app.view.selected || this.#node;
+    return codeView(this.#app)?.node || this.#app.view.selected || this.#node;
   }
 
   get caption() {
@@ -181,7 +183,7 @@ export class Stepper {
 
   /**
    * Returns whether it took the key.
-   * @param {import('../../ui/keys.js').KeyPress} event
+   * @param {import('../../actions/keys.js').KeyPress} event
    */
   key({ key, shiftKey }) {
     if (!this.isShown) return false;

@@ -1,5 +1,5 @@
 /** Beside the stage while a class gathers: the code that phones scan, who is there, and what the network between them does. */
-import { button } from '../../ui/ui.js';
+import { button } from '../../actions/buttons.js';
 import { generate } from '../../vendor/lean-qr-2.7.4.esm.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';

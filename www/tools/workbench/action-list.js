@@ -1,7 +1,8 @@
 /** The Actions tab: every action that would do something now and has no button elsewhere. */
+
+import { entry } from '../../actions/buttons.js';
 import { CLUSTER } from '../../actions/cluster.js';
 import { TIME } from '../../actions/time.js';
-import { entry } from '../../ui/ui.js';
 import { html } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 

@@ -1,6 +1,6 @@
 /** Where a protocol tells the living from the dead: who believes what, how each crash was found out, and the view through one node's eyes. */
 import { isUp } from '../../engine/frame.js';
-import { button } from '../../ui/ui.js';
+import { button } from '../../actions/buttons.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, presence, seconds, words } from '../../words/words.js';
 import { Matrix } from './matrix.js';

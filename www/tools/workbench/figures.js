@@ -13,7 +13,7 @@ import { translated } from '../../words/words.js';
 export async function figuresOf(app, options, spread) {
   const catalog = await app.client.ask('reports');
   const figure = (/** @type {string} */ name, /** @type {string} */ label, /** @type {ViewSpec} */ spec) =>
-    runFigure(app, { name, label, panels: [viewPanel(spec, spec.kind === 'spread' ? spread : undefined)] });
+    runFigure({ name, label, panels: [viewPanel(spec, spec.kind === 'spread' ? spread : undefined)] });
   return Object.entries(VIEW_KINDS).flatMap(([kind, { tab }]) => {
     if (!tab || tab.exportsOnlyWhenShown) return [];
     const menu = tab.options.find((option) => option === 'gauge' || option === 'graph');

@@ -2,7 +2,6 @@
 import { anotherSeed, isSeedFixed } from '../../session/seed.js';
 import { csv, logText, textFile } from '../../ui/files.js';
 import { OnDemand } from '../../ui/on-demand.js';
-import { shownViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
 import { DEEDS, ownDeeds } from './deeds.js';
 import { isVisible, show, toggle, wasOpen } from './open.js';
@@ -43,7 +42,7 @@ async function newRun(app, settings, start) {
  * Returns whether a tab's view has the stage's place while Present hides the tabs.
  * @param {App} app
  */
-const presentsTab = ({ session }) => session.modes.has('presenter') && shownViews()?.tab !== undefined;
+const presentsTab = ({ session, stageViews }) => session.modes.has('presenter') && stageViews.shown?.tab !== undefined;
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
@@ -85,7 +84,7 @@ export default (app) => {
     },
     overrides: { any: { newRun: { due: () => settings.isPending, act: () => newRun(app, settings, start) } } },
     async prepare() {
-      if (wasOpen()) await workbench.loadInBackground(app);
+      if (wasOpen()) await workbench.loadInBackground(app.notice, () => app.refresh());
       if (wasOpen() && workbench.value) app.session.modes.set('workbench', true);
     },
     opened() {

@@ -1,5 +1,5 @@
 /** The followed message: what it is, where it is, what came of it. */
-import { button } from '../../ui/ui.js';
+import { button } from '../../actions/buttons.js';
 import { html } from '../../vendor/lit-html-3.3.3.js';
 import { bytes, seconds, words } from '../../words/words.js';
 import { fateSentence } from './fate.js';

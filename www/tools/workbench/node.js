@@ -1,6 +1,6 @@
 /** One node from the inside: how it is, what it believes against the truth, who told it, its timers. */
 import { BELIEF } from '../../engine/frame.js';
-import { button } from '../../ui/ui.js';
+import { button } from '../../actions/buttons.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { beliefWord, count, list, seconds, translated, words } from '../../words/words.js';
 import { deedName } from './deeds.js';

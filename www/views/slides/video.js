@@ -4,6 +4,8 @@ import { words } from '../../words/words.js';
 import { replay } from './replay.js';
 import { delay, openSlide } from './slide.js';
 
+/** @import { EngineClient } from '../../engine/client.js' */
+
 /** H.264 comes first, because presentation programs play it. */
 const TYPES = ['video/mp4;codecs=avc1', 'video/webm;codecs=vp8', 'video/webm', 'video/mp4'];
 const BITS_PER_SECOND = 6_000_000;
@@ -52,13 +54,14 @@ async function encode(frameAt, lengthMs) {
 
 /**
  * Rejects when `signal` aborts.
- * @param {import('../../app.js').App} app
+ * @param {EngineClient} client The engine of the run on screen.
+ * @param {() => Promise<{ client: EngineClient }>} another Starts the engine that replays it.
  * @param {import('./types.js').SlideFigure} figure
  * @param {Required<import('./types.js').Clip>} clip
  * @param {{ signal: AbortSignal, onProgress(share: number): void }} options
  */
-export async function recordVideo(app, figure, { from, to, seconds }, { signal, onProgress }) {
-  const { client } = await app.another();
+export async function recordVideo(client, another, figure, { from, to, seconds }, { signal, onProgress }) {
+  const { client: replayer } = await another();
   const lifetime = new AbortController();
   // Canceling must not wait for an engine that is busy with a long range.
   /** @type {Promise<never>} */
@@ -66,10 +69,10 @@ export async function recordVideo(app, figure, { from, to, seconds }, { signal, 
     signal.addEventListener('abort', () => reject(signal.reason), { signal: lifetime.signal });
   });
   try {
-    const setup = await Promise.race([canceled, app.client.ask('setup')]);
+    const setup = await Promise.race([canceled, client.ask('setup')]);
     signal.throwIfAborted();
     const speed = (to - from) / (seconds * 1_000_000);
-    const source = await Promise.race([canceled, replay(client, setup, from, speed)]);
+    const source = await Promise.race([canceled, replay(replayer, setup, from, speed)]);
     const draw = await Promise.race([canceled, openSlide(figure, source, { signal: lifetime.signal, isVideo: true })]);
     return await encode((share) => {
       onProgress(share);
@@ -77,6 +80,6 @@ export async function recordVideo(app, figure, { from, to, seconds }, { signal, 
     }, seconds * 1000);
   } finally {
     lifetime.abort();
-    client.end();
+    replayer.end();
   }
 }

@@ -1,6 +1,6 @@
 /** Keys lead to the same actions as buttons do; the table says which. */
-import { isKeyEnabled } from './shortcuts.js';
-import { isZoomed } from './zoom.js';
+import { isKeyEnabled } from '../ui/shortcuts.js';
+import { isZoomed } from '../ui/zoom.js';
 
 /** @import { App } from '../app.js' */
 /** @typedef {{ key: string, shiftKey: boolean, repeat?: boolean, target: EventTarget | null }} KeyPress */
@@ -80,7 +80,7 @@ function handle(app, event) {
   const target = /** @type {HTMLElement} */ (event.target);
   const actionOf = (/** @type {string} */ key) =>
     gate.names.find((name) => gate.actions[name].keys?.includes(key.length === 1 ? key.toLowerCase() : key));
-  const press = (/** @type {import('../actions/names.js').ActionName | undefined} */ name) => {
+  const press = (/** @type {import('./names.js').ActionName | undefined} */ name) => {
     if (name) app.press(name);
     return name !== undefined;
   };

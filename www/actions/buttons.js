@@ -1,0 +1,50 @@
+/** The name and the button of an action, wherever they appear. */
+import { isKeyEnabled } from '../ui/shortcuts.js';
+import { keySign, picture } from '../ui/ui.js';
+import { html, nothing } from '../vendor/lit-html-3.3.3.js';
+import { words } from '../words/words.js';
+
+/** @import { App } from '../app.js' */
+/** @import { ActionName } from './names.js' */
+
+/**
+ * Returns an action's label and its line of help.
+ * @param {App} app
+ * @param {string} name
+ * @returns {string[]}
+ */
+export function named(app, name) {
+  const action = app.gate.actions[name];
+  const current = action.name?.(app) ?? name;
+  return /** @type {Record<string, string[]>} */ (words.actions)[current] ?? [current, action.help?.(app) ?? ''];
+}
+
+/**
+ * Returns an action's button. `text` replaces the label on screen, but screen readers still get the label.
+ * @param {App} app
+ * @param {ActionName} name
+ * @param {{ look?: string, text?: unknown, args?: unknown[], hidden?: boolean, icon?: boolean }} [shape]
+ */
+export function button(app, name, { look = '', text, args = [], hidden = false, icon = false } = {}) {
+  const { on, keys, icon: sign } = app.gate.actions[name];
+  const [label, help] = named(app, name);
+  const title = keys && isKeyEnabled(keys[0]) ? `${help} (${keySign(keys[0])})` : help;
+  // An action without a name of its own goes by what stands on the button.
+  const isNamed = label !== name;
+  return html`<button type="button" class="button ${look}" ?hidden=${hidden} ?disabled=${!app.gate.can(name)}
+    title=${title} aria-label=${(text !== undefined && isNamed) || icon ? label : nothing}
+    aria-pressed=${on && app.run.shown ? String(on(app)) : nothing} data-action=${name}
+    @click=${() => app.press(name, ...args)}>${sign && icon ? picture(sign) : (text ?? label)}</button>`;
+}
+
+/**
+ * Returns an action's button as a line of a menu: its name, and its key.
+ * @param {App} app
+ * @param {ActionName} name
+ * @param {string} [look]
+ */
+export function entry(app, name, look = '') {
+  const { keys } = app.gate.actions[name];
+  const key = keys && isKeyEnabled(keys[0]) ? html`<kbd aria-hidden="true">${keySign(keys[0])}</kbd>` : nothing;
+  return button(app, name, { look: `entry ${look}`, text: html`${named(app, name)[0]}${key}` });
+}
