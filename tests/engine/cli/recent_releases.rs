@@ -12,7 +12,7 @@ struct Release {
     json_commands: usize,
 }
 
-const RELEASES: [Release; 5] = [
+const RELEASES: [Release; 6] = [
     Release {
         commit: "c9f01bf",
         runs: &[
@@ -62,6 +62,12 @@ const RELEASES: [Release; 5] = [
         inputs: &["one-test.yaml", "starter.py"],
         json_commands: 5,
     },
+    Release {
+        commit: "5282aff",
+        runs: &["consul-catalog.gossip", "redis-two-takeovers.gossip"],
+        inputs: &[],
+        json_commands: 4,
+    },
 ];
 
 fn lab(release: &Release, name: &str) -> Lab {
@@ -103,6 +109,19 @@ fn json_output_keeps_its_fields() {
             let missing = missing_fields(&fixture(release.commit, file), &current);
             assert!(missing.is_empty(), "{file}: {missing:?}");
         }
+    }
+}
+
+#[test]
+fn sweeps_of_measures_print_the_csv_that_the_lab_and_the_command_line_saved() {
+    let release = &RELEASES[5];
+    let lab = lab(release, "csv");
+    let commands = fixture(release.commit, "commands.txt");
+    let csv_commands: Vec<_> = commands.lines().filter_map(|line| line.split_once(" --csv > ")).collect();
+    assert_eq!(csv_commands.len(), 2);
+    for (command, file) in csv_commands {
+        let command = command.trim_start_matches("gossip-lab ");
+        assert_eq!(lab.text(&format!("{command} --csv")), fixture(release.commit, file), "{file}");
     }
 }
 

@@ -21,6 +21,7 @@ const RELEASES = [
   { commit: '00979b8', corrections: {} },
   { commit: '08d9a35', corrections: {} },
   { commit: 'da06adb', corrections: {} },
+  { commit: '5282aff', corrections: {} },
 ];
 
 async function openOtherRun(page) {
@@ -102,6 +103,37 @@ async function reloadWith(page, file, nodes) {
   await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
   await page.reload();
 }
+
+test('the task that release 5282aff kept for a reload comes back', async ({ page }) => {
+  await reloadWith(page, '5282aff/sessionStorage-task.json', 4);
+  await expect(page.locator('#title')).toContainText('Rumor mongering');
+  await expect(page.locator('#sentence')).toContainText('Click node 2 to kill it too');
+  await expect(page.getByRole('button', { name: words.lesson.showAnswer })).toBeVisible();
+});
+
+test('a link to a task, as release 5282aff wrote it, opens that task', async ({ page }) => {
+  await page.goto('index.html#lesson=who-is-alive&step=7&task');
+  await expect(page.getByRole('button', { name: words.lesson.showAnswer })).toBeVisible();
+});
+
+test('the bookmark and the wrong prediction that release 5282aff stored are kept', async ({ page }) => {
+  const stored = JSON.parse(read('5282aff/localStorage.json'));
+  // Review shows a prediction only once its lesson is finished.
+  const finished = { 'gossip-workshop.lessons': `${stored['gossip-workshop.lessons']} whispers` };
+  await page.goto('index.html');
+  await page.evaluate((items) => Object.assign(localStorage, items), stored);
+  await page.reload();
+  await press(page, words.course.title);
+  await expect(page.getByRole('button', { name: words.course.resume('Rumor mongering', 3) })).toBeVisible();
+  await press(page, words.review.title);
+  await expect(page.locator('#review summary')).toHaveText(['Gossip and convergence', 'Fault tolerance']);
+
+  await page.evaluate((items) => Object.assign(localStorage, items), finished);
+  await page.reload();
+  await press(page, words.course.title);
+  await press(page, words.review.title);
+  await expect(page.locator('#review details').first()).toContainText('All 15');
+});
 
 test('the run that release da06adb kept for a reload comes back', async ({ page }) => {
   await reloadWith(page, 'da06adb/sessionStorage-turn.json', 4);

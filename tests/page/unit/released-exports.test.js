@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { runInNewContext } from 'node:vm';
 import { checkIsCurrent, NEWEST_METHOD, OUTDATED_ENGINE } from '../../../www/engine/version.js';
 import { ENGINE_FOLDER, loadEngine } from '../lessons/engine.js';
 
@@ -65,6 +66,29 @@ test('exchanges keep the fields of release 60e7824', async () => {
   const current = fieldsOf(engine.exchanges(0));
   const missing = fieldsOf(JSON.parse(read('60e7824/exchanges.json'))).filter((field) => !current.includes(field));
   assert.deepEqual(missing, []);
+});
+
+test('reports and exports keep the fields of release 5282aff', async () => {
+  const glue = await loadEngine();
+  const { exports, ...runs } = JSON.parse(read('5282aff/reports.json'));
+  // Each key is a call, which is made on the run or on the module.
+  const expectFields = (scope, calls) => {
+    for (const [call, released] of Object.entries(calls)) {
+      const current = runInNewContext(call, scope);
+      if (typeof released !== 'object') assert.equal(current, released, call);
+      const missing = fieldsOf(released).filter((field) => !fieldsOf(current).includes(field));
+      assert.deepEqual(missing, [], call);
+    }
+  };
+  assert.equal(Object.keys(runs).length, 7);
+  for (const [name, calls] of Object.entries(runs)) {
+    const [, scenario, seconds] = /^(.*) at (\d+) s$/.exec(name);
+    const text = scenario.endsWith('.gossip') ? read(`5282aff/${scenario}`) : scenario;
+    const engine = new glue.Workshop(glue.parse_scenario(text));
+    engine.seek(seconds * 1_000_000);
+    expectFields({ questions: () => engine.questions(), story: () => engine.story() }, calls);
+  }
+  expectFields({ ...glue }, exports);
 });
 
 test('the grader keeps the seeds of an earlier program, as in release da06adb', async () => {
