@@ -148,7 +148,7 @@ test('a step to a time during a glide begins no transit, and glides on from the 
 test('tables that arrive during a transit outlast it', async () => {
   const { run, tick } = await openRun();
   await run.step(ROUND_US);
-  await run.look([2]);
+  await run.subscriptions.look([2]);
   await tick(TRANSIT_TICKS);
   assert.deepEqual([passageOf(run), run.tables], ['none', [{ node: 2 }]]);
 });

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Column } from '../../../www/overlays/events/column.js';
 import { remoteActions } from '../../../www/overlays/events/remote.js';
+import { Exercise } from '../../../www/session/exercise.js';
 import { questionOf } from '../../../www/stage/question.js';
 import { FreePlay } from '../frames/free-play.js';
 
@@ -19,6 +20,7 @@ async function lecture(scenario, commands, mode = '') {
   const modes = { has: (...names) => names.includes(mode) };
   Object.assign(page.session, { modes, activity: { name: 'free' }, setPlaying, pause: () => setPlaying(false) });
   page.session.play = () => setPlaying(true);
+  page.session.exercise = new Exercise(page.session);
   Object.assign(page, { gate, column, say() {}, refresh() {}, region: () => ({ append() {} }) });
   page.press = async (...action) => {
     await gate.now(...action);
