@@ -1,4 +1,7 @@
-/** Replays a run up to a time in slices, so that the worker reports progress and can be interrupted. */
+/**
+ * Replays a run up to a time in slices, so that the worker reports progress and can be interrupted. Requests about the
+ * run wait until the seek ends, so nothing reads a time that is not on screen.
+ */
 import { playFor } from './play.js';
 
 /** @typedef {Pick<import('./types.js').Workshop, 'advance' | 'now'>} Engine */

@@ -1,3 +1,8 @@
+/**
+ * The run's clock, which only the session holds. In order of priority, its speed comes from a transit, a part's
+ * `tempo`, a pacer such as the question's (overlays/hurry/), or the default.
+ */
+
 /** @typedef {{ clock: number, tempo: number }} Move Where the clock goes next, and at what factor on the speed. */
 
 /** The controls of a run's clock. Whoever creates a run keeps them; the run lets everyone else only read them. */

@@ -1,4 +1,7 @@
-/** The frame of every dialog: a title and Close that stay in view, a body that scrolls, and an optional footer. */
+/**
+ * The frame of every dialog: a title and Close that stay in view, a body that scrolls, and an optional footer. Only the
+ * title's and Rolling restart's menus have their own.
+ */
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 import { el } from './dom.js';

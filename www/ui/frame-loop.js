@@ -1,4 +1,8 @@
-/** The page's one animation loop. It runs while something may be changing, and requests no frames otherwise. */
+/**
+ * The page's one animation loop. It runs while something may be changing, and requests no frames otherwise. Input, an
+ * answer from the engine and `app.refresh()` wake it for a second. Anything that changes by the wall clock after that
+ * must call `wake` or `wakeAfter`.
+ */
 
 /** Longer than any transition that a change starts, such as nodes gliding to new positions. */
 const SETTLE_MS = 1000;

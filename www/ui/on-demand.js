@@ -1,4 +1,10 @@
-/** Loads large parts of the page when they are first needed. */
+/**
+ * Loads large parts of the page when they are first needed: lessons, tools, views and other languages.
+ *
+ * A part's `index.js` declares its actions, routes and file handlers at startup, so buttons and keys work from the first
+ * frame. Its handlers load the rest, and show a notice if that fails. The one-file page stores this code as gzipped
+ * chunks (scripts/chunks.mjs), whose hashes are listed in its content security policy.
+ */
 import { words } from '../words/words.js';
 
 /** Code could not be loaded. The message is for the user. */

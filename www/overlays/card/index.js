@@ -1,4 +1,7 @@
-/** The card: the state of whatever the user points at, and the actions that apply to it. */
+/**
+ * The card: the state of whatever the user points at, and the actions that apply to it. It only triggers entries in the
+ * table of actions.
+ */
 import { words } from '../../words/words.js';
 import { Card } from './card.js';
 import { drawDrag, drawTarget } from './marks.js';

@@ -1,4 +1,7 @@
-/** A sweep's question with its runs. All that the Lab shows, saves or copies comes from here, never from the form. */
+/**
+ * A sweep's question with its runs. All that the Lab shows, saves or copies comes from here, never from the form. The Lab
+ * and `gossip-lab` both get their setups from the engine's `Registry::experiment`.
+ */
 import { durationUs } from '../../engine/pace.js';
 import { usesRounds } from '../../session/setup.js';
 import { countedInRounds, SPREAD_TIMES, wholeMedian } from '../workbench/what-if/measurement.js';
