@@ -7,6 +7,7 @@
 import { settingsAt } from '../engine/acts.js';
 import { isSameValue } from '../engine/amount.js';
 import { presetRulesOf } from '../engine/classroom.js';
+import { shapeOf } from '../engine/network.js';
 import { withoutNames } from '../engine/node-names.js';
 import { isLocked as isLockedByLink } from './allowed.js';
 import { presetOf } from './opening.js';
@@ -71,6 +72,13 @@ export function commandedSettings({ acts, clock }) {
   const { 'anti-entropy': _, ...kept } = settingsAt(acts, clock);
   return kept;
 }
+
+/**
+ * Returns the size with which a new run continues one that may have grown. A custom graph has no links for added nodes.
+ * @param {Pick<import('./run.js').Run, 'setup' | 'shown'>} run
+ */
+export const currentSize = ({ setup, shown }) =>
+  String(shown.nodes > Number(setup.nodes) && shapeOf(setup.topology) !== 'lists' ? shown.nodes : setup.nodes);
 
 /**
  * Returns the settings that differ from the preset, with their values.

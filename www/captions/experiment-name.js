@@ -1,0 +1,44 @@
+/** Names what What if or the Lab measures in one line, such as “One update, with node 3 down”. */
+import { readAct } from '../engine/acts.js';
+import { words } from '../words/words.js';
+
+/** More nodes than this are counted, not listed. */
+const MAX_LISTED_NODES = 3;
+/** @type {Record<string, 'partition' | 'cut'>} */
+const LINK_FAULTS = { partition: 'partition', isolate: 'partition', cut: 'cut', 'block-udp': 'cut' };
+
+/**
+ * Returns the nodes that commands such as `kill 2,5-7` name, as the words take them.
+ * @param {{ text: string }[]} acts
+ * @returns {{ listed: number[], size: number }}
+ */
+function nodesIn(acts) {
+  const ranges = acts.flatMap(({ text }) => text.split(' ')[1].split(',')).map((range) => range.split('-').map(Number));
+  const all = ranges.flatMap(([first, last = first]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+  return { listed: all.length > MAX_LISTED_NODES ? [] : all.sort((a, b) => a - b), size: all.length };
+}
+
+/**
+ * @param {string[]} commands Those of a situation (session/situation.js), with their times.
+ * @param {string} [added] The name of what the engine does after them, if it adds an experiment.
+ */
+export function experimentName(commands, added = '') {
+  const say = words.whatIf.experiment;
+  const acts = commands.map(readAct);
+  const withVerb = (/** @type {string[]} */ ...verbs) => acts.filter(({ verb }) => verbs.includes(verb));
+  const updates = withVerb('inject', 'remove').length;
+  const own = [updates > 0 && say.updates(updates), withVerb('rolling').length > 0 && say.rollingRestart];
+  const action = added || own.find(Boolean);
+  const form = action ? say.during : say.alone;
+  const links = acts.map(({ verb }) => LINK_FAULTS[verb]);
+  const cuts = links.filter((kind) => kind === 'cut').length;
+  const faults = [
+    withVerb('kill').length > 0 && form.kill(nodesIn(withVerb('kill'))),
+    withVerb('freeze').length > 0 && form.freeze(nodesIn(withVerb('freeze'))),
+    links.includes('partition') && form.partition,
+    cuts > 0 && form.cut(cuts),
+    withVerb('delay', 'slow').length > 0 && form.delays,
+    withVerb('clock', 'drift').length > 0 && form.clocks,
+  ].filter((fault) => fault !== false);
+  return faults.length > 0 ? say.sentence(action || '', faults) : action || say.untouched;
+}
