@@ -2,7 +2,7 @@
 import { changeSetup } from '../../session/setup.js';
 
 /** @import { Catalog, Setup } from '../../engine/types.js' */
-/** @typedef {{ protocol: string } | { nodes: string } | { topology: string }} Choice */
+/** @typedef {{ protocol: string } | { nodes: string } | { topology: string } | { reset: true }} Choice */
 
 /**
  * Returns the setups that would satisfy a choice, the closest to the current one first.
@@ -20,6 +20,8 @@ export function candidatesFor(setup, choice, catalog, isLocked) {
   const protocol = catalog.protocols.find((one) => one.name === name);
   const after = (/** @type {Setup['knobs']} */ choices) =>
     changeSetup({ ...setup, commands: [], branches: [] }, choices, protocol?.knobs ?? [], isLocked);
+  // Naming the protocol drops all changes that the link does not lock.
+  if ('reset' in choice) return [after({ protocol: name })];
   if ('topology' in choice) {
     // A small cluster has too few nodes for the usual number of random neighbors.
     const topologies = new Set([choice.topology, choice.topology.replace(/^random \d+/, 'random 1')]);

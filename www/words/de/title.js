@@ -11,6 +11,7 @@ export const title = {
   otherSize: 'andere',
   otherSizeLabel: 'Andere Knotenzahl',
   network: 'Topologie',
+  reset: 'Einstellungen zurücksetzen',
   moreShapes: 'Mehr…',
   shapes: {
     mesh: 'jeder mit jedem',

@@ -9,6 +9,7 @@ export const title = {
   otherSizeLabel: 'Other number of nodes',
   network: 'Topology',
   moreShapes: 'More…',
+  reset: 'Reset settings',
   /** By the engine's names, as they read within a sentence. */
   shapes: /** @type {Record<string, string>} */ ({
     mesh: 'mesh',

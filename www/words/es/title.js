@@ -11,6 +11,7 @@ export const title = {
   otherSize: 'otro',
   otherSizeLabel: 'Otro número de nodos',
   network: 'Topología',
+  reset: 'Restablecer ajustes',
   moreShapes: 'Más…',
   shapes: {
     mesh: 'todos con todos',
