@@ -96,6 +96,7 @@ type ToolAction =
   | 'closeWorkbench'
   | 'whatIf'
   | 'closeWhatIf'
+  | 'keepSetting'
   | 'trySetting'
   | 'undoChange'
   | 'revealResults'

@@ -90,6 +90,15 @@ export function spacedFor(situation, horizon) {
   return { ...situation, commands };
 }
 
+/**
+ * Returns when there is something to watch in a situation: at its action, or else at its first fault.
+ * @param {Setup} situation
+ */
+export function startOf({ commands }) {
+  const acts = commands.map(readAct);
+  return (acts.find(isAction) ?? acts[0])?.at ?? 0;
+}
+
 /** @type {(us: number, text: string) => string} */
 const timed = (us, text) => `${us / 1e6}s ${text}`;
 /** @param {Act} act A removal counts only beside an update; see `lastActions`. */
@@ -126,7 +135,8 @@ function nodeFaults(acts, frame) {
       const cause = related[lastNamed]?.verb === verb ? related[lastNamed] : drawn;
       // Otherwise the node has left, or is down only for a rolling restart.
       if (!cause || (cause === drawn && selectionOf(cause).kind === 'numbers')) continue;
-      victims.set(cause, [...(victims.get(cause) ?? []), node]);
+      if (!victims.has(cause)) victims.set(cause, []);
+      victims.get(cause)?.push(node);
     }
   }
   return [...victims].map(([act, nodes]) => [act, `${act.verb} ${namesOf(nodes)}`]);

@@ -1,22 +1,22 @@
 /** The column's part about load: a hub's requests, a rolling restart's progress, and the chart of long queues. */
-import { figureIn, figuresIn, rateText } from '../../stage/figures.js';
-import { MARKS } from '../../stage/legend.js';
-import { hasQueueCurve, loadIn, missesDeadline, rollingIn } from '../../stage/operations.js';
-import { durationText } from '../../stage/question.js';
-import { swatch } from '../../stage/swatch.js';
-import { QUEUE_BAR } from '../../stage/visual-language.js';
-import { OnDemand } from '../../ui/on-demand.js';
-import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
-import { words } from '../../words/words.js';
+import { figureIn, figuresIn, rateText } from '../stage/figures.js';
+import { MARKS } from '../stage/legend.js';
+import { hasQueueCurve, loadIn, missesDeadline, rollingIn } from '../stage/operations.js';
+import { durationText } from '../stage/question.js';
+import { swatch } from '../stage/swatch.js';
+import { QUEUE_BAR } from '../stage/visual-language.js';
+import { OnDemand } from '../ui/on-demand.js';
+import { html, nothing } from '../vendor/lit-html-3.3.3.js';
+import { words } from '../words/words.js';
 
-/** @import { Shown } from '../../stage/operations.js' */
+/** @import { Shown } from '../stage/operations.js' */
 
 const CHART = { x: 0, y: 0, width: 470, height: 170 };
 /** The chart's time axis is at least this long. */
 const MIN_SECONDS = 40;
 
 const plots = new OnDemand(
-  () => import('../../views/plot/index.js'),
+  () => import('./plot/index.js'),
   (module) => module,
 );
 
@@ -31,7 +31,7 @@ function hubText(shown) {
 
 /**
  * A slow restart has long queues too, so their number is what sets it apart from a storm.
- * @param {import('../../engine/generated.js').LinkQueues} queues
+ * @param {import('../engine/generated.js').LinkQueues} queues
  */
 function queueText(queues) {
   const { waits, longest } = queues;
@@ -54,8 +54,8 @@ export function loadText(shown) {
 
 /**
  * Returns the curve on screen or, after a run at another pace, both curves with their peaks, the fast one first.
- * @param {Pick<import('../../stage/scene.js').Scene, 'frame' | 'view'>} shown
- * @returns {import('../../views/types.js').PlotLine[]}
+ * @param {Pick<import('../stage/scene.js').Scene, 'frame' | 'view'>} shown
+ * @returns {import('./types.js').PlotLine[]}
  */
 function queueLines(shown) {
   const { queueCurve, earlierFigure } = shown.view;
@@ -70,22 +70,27 @@ function queueLines(shown) {
   }));
 }
 
-/** @param {import('../../engine/generated.js').RollingProgress} rolling */
+/** @param {import('../engine/generated.js').RollingProgress} rolling */
 function rollingText({ restarted, total, gap }) {
   const say = words.load.rolling;
   return say.progress(restarted, total, say.pace(gap / 1e6));
 }
 
 export class LoadPanel {
-  #app;
+  #run;
+  #view;
 
-  /** @param {import('../../app.js').App} app */
-  constructor(app) {
-    this.#app = app;
+  /**
+   * @param {import('../session/run.js').Run} run
+   * @param {import('../session/view.js').View} view
+   */
+  constructor(run, view) {
+    this.#run = run;
+    this.#view = view;
   }
 
   get #shown() {
-    return { frame: this.#app.run.shown, view: this.#app.view };
+    return { frame: this.#run.shown, view: this.#view };
   }
 
   async read() {
@@ -108,12 +113,18 @@ export class LoadPanel {
       aria-label=${plots.value?.describePlot(plot) ?? plot.title}>${body}</svg>`;
   }
 
-  /** @param {import('../../engine/generated.js').LinkQueues} queues */
+  /** @param {import('../engine/generated.js').LinkQueues} queues */
   #queues(queues) {
     const hasChart = hasQueueCurve(queues);
     const title = hasChart ? words.load.queues.chart : queueText(queues);
     return html`<p class="color-legend queue-title">${swatch(MARKS.queue)}<b>${title}</b></p>
       ${hasChart ? this.#chart() : nothing}`;
+  }
+
+  /** Returns only the chart of long queues with its title, if the run has one. */
+  renderChart() {
+    const queues = loadIn(this.#shown)?.queues;
+    return queues && hasQueueCurve(queues) ? this.#queues(queues) : nothing;
   }
 
   render() {

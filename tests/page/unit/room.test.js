@@ -13,7 +13,6 @@ const NOTHING_OPEN = {
   workbench: false,
   editor: false,
   whatIf: false,
-  summary: false,
   stepper: false,
   views: false,
   secondRun: false,

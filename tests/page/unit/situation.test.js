@@ -20,7 +20,7 @@ function played(setup, seconds) {
 /** Returns the situation after steps that are `pause` seconds apart. “+” joins simultaneous commands. */
 function after(cluster, steps, pause = 2) {
   const commands = steps.flatMap((step, i) =>
-    step.split(' + ').map((text) => `at ${(i + 1) * 1000 * pause}ms ${text}`),
+    step.split(' + ').map((text) => `at ${Math.round((i + 1) * 1000 * pause)}ms ${text}`),
   );
   const setup = glue.parse_scenario(['gossip 8', cluster, ...commands].join('; '));
   return situationOf(played(setup, (steps.length + 0.5) * pause));

@@ -1,5 +1,5 @@
 /** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
-import { settingsAt } from '../../../engine/acts.js';
+import { readAct, settingsAt } from '../../../engine/acts.js';
 import { amountOf } from '../../../engine/amount.js';
 import { isLocked } from '../../../session/allowed.js';
 import { usesRounds } from '../../../session/setup.js';
@@ -73,14 +73,14 @@ export const mainValues = ({ name, steps, choices }) =>
   name === 'nodes' ? NODES : (steps ?? choices.map((one) => one.name));
 
 /**
- * Returns the fields with the values that are in effect at the time on screen.
- * @param {Pick<import('../../../app.js').App, 'run' | 'protocol' | 'setup' | 'catalog'>} app
+ * Returns the fields with the values that are in effect after a setup's last command.
+ * @param {Pick<import('../../../app.js').App, 'protocol' | 'setup' | 'catalog'>} app
  */
-export function mainFields({ run, protocol, setup, catalog }) {
-  const knobs = { ...setup.knobs, ...settingsAt(run.acts, run.shown.now) };
-  const hasGrown = run.shown.nodes > Number(setup.nodes);
+export function mainFields({ protocol, setup, catalog }) {
+  const acts = setup.commands.map(readAct);
+  const knobs = { ...setup.knobs, ...settingsAt(acts) };
+  const hasGrown = acts.some(({ verb }) => verb === 'add-node');
   return controlsOf(catalog, { ...setup, knobs }, protocol).map((field) => {
-    // The field keeps its place, or the step from four nodes to five would move “+” from under the pointer.
     if (field.name === 'latency' && usesRounds(knobs))
       return { ...field, ...words.whatIf.noLatency, value: '', isIgnored: true };
     return field.name === 'nodes' && hasGrown ? { ...field, label: words.whatIf.initialNodes } : field;
@@ -100,7 +100,7 @@ export function protocolField({ protocol, setup, catalog }, offered) {
 }
 
 /**
- * Returns the field of any setting of the run, even one that the row leaves out.
+ * Returns the field of any setting of the run, even one that What if does not list.
  * @param {Pick<import('../../../app.js').App, 'protocol' | 'setup' | 'catalog'>} app
  * @param {string} name
  */

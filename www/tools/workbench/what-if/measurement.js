@@ -103,13 +103,8 @@ export class Measurement {
   problem = '';
   /** The run on stage. */
   setup;
-  /** The run to compare it with, if a setting has changed. */
+  /** The run with the old value. */
   previous;
-  /**
-   * How the update spread in that run, if it did so in rounds.
-   * @type {ReturnType<import('../../../engine/types.js').WorkerApi['spreadByRound']>}
-   */
-  previousSpread = null;
   /**
    * The measure that is counted in synchronous rounds, and their length. In seconds, it would include the wait for the
    * first round, which depends on the moment of the click.
@@ -117,24 +112,16 @@ export class Measurement {
    */
   inRounds = null;
   /**
-   * The commands that only the run on stage could take.
-   * @type {string[]}
-   */
-  skipped = [];
-  /**
    * The run on stage comes first.
    * @type {{ setup: Setup, samples: Sample[] }[]}
    */
   #sides = [];
-  #follows;
 
   /**
    * @param {Setup} setup
-   * @param {Setup | null} previous
-   * @param {boolean} [follows] Whether the previous run takes the commands of the one on stage, in place of its own.
+   * @param {Setup} previous
    */
-  constructor(setup, previous, follows = false) {
-    this.#follows = follows;
+  constructor(setup, previous) {
     this.setup = setup;
     this.previous = previous;
   }
@@ -166,24 +153,15 @@ export class Measurement {
 
   /**
    * Rejects when `signal` aborts. Runs nothing if the question offers a missing action.
-   * @param {string} setting '' if none has changed.
+   * @param {string} setting
    * @param {{ pool: import('../../../engine/pool.js').Pool, cache: SampleCache, signal: AbortSignal }} context
    */
   async run(setting, { pool, cache, signal }) {
-    const previous = this.previous ?? this.setup;
-    const { question, before, skipped } = await pool.ask(
-      signal,
-      'question',
-      previous,
-      this.setup,
-      setting,
-      this.#follows,
-    );
-    this.skipped = skipped;
+    const { question, before } = await pool.ask(signal, 'question', this.previous, this.setup, setting);
     this.question = question;
-    this.previous &&= before;
+    this.previous = before;
     if (question.offer || question.measures.length === 0) return;
-    const setups = this.previous ? [this.setup, this.previous] : [this.setup];
+    const setups = [this.setup, before];
     this.#sides = setups.map((setup) => ({ setup, samples: cache.of(setup, question.scope) }));
 
     /** @param {number} seeds */
@@ -205,11 +183,11 @@ export class Measurement {
 
     await fill(1);
     const index = question.measures.findIndex(({ id }) => SPREAD_TIMES.includes(id));
-    const spread = this.before[0]?.results[index];
-    if (spread) this.previousSpread = await pool.ask(signal, 'spreadByRound', before, spread.at);
     if (index >= 0 && setups.every(({ knobs }) => usesRounds(knobs))) {
-      const own = await pool.ask(signal, 'spreadByRound', this.setup, this.after[0].results[index].from);
-      if (own && (!spread || own.round === this.previousSpread?.round)) this.inRounds = { index, length: own.round };
+      const [own, earlier] = await Promise.all(
+        this.#sides.map(({ setup, samples }) => pool.ask(signal, 'roundLength', setup, samples[0].results[index].from)),
+      );
+      if (own && own === earlier) this.inRounds = { index, length: own };
     }
     const events = this.#sides.reduce((sum, { samples }) => sum + samples[0].events, 0);
     const nodes = Math.max(...setups.map((setup) => Number(setup.nodes)));

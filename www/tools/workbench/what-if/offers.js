@@ -1,4 +1,5 @@
 /** The experiments that the engine offers: when to show one, and its sentence. */
+import { experimentName } from '../../../captions/experiment-name.js';
 import { allows, isLocked } from '../../../session/allowed.js';
 import { percent, words } from '../../../words/words.js';
 import { anyField } from './controls.js';
@@ -46,10 +47,10 @@ export function isAllowed({ id, schedule, loss, settings }) {
  * @param {Measurement} measurement
  * @returns {{ offer: Offer, missing: 'gain' | 'cost' | 'effect' | null } | undefined}
  */
-export function suggestionOf({ question, comparisons, previous, seeds }) {
+export function suggestionOf({ question, comparisons, seeds }) {
   const offer = question?.suggestion;
   // Single runs have no verdict, so they do not tell what is missing.
-  if (!offer || !comparisons || !previous || seeds === 1) return undefined;
+  if (!offer || !comparisons || seeds === 1) return undefined;
   const index = question.measures.findIndex(({ id }) => id === offer.shows);
   const verdict = comparisons[index]?.verdict;
   if (verdict === 'more' || verdict === 'less') return offer.lacks_fault ? { offer, missing: null } : undefined;
@@ -72,4 +73,19 @@ export function offerText(app, { id, schedule, victims, loss, pause, settings })
     return field ? settingText(field, value) : `${name} ${value}`;
   });
   return others.length > 0 ? say.withSettings(others, sentence) : sentence;
+}
+
+/**
+ * Returns the line that names what the run on screen measures.
+ * @param {Parameters<typeof anyField>[0]} app
+ * @param {import('./experiment.js').Change} change
+ */
+export function experimentText(app, { offer, isSituation }) {
+  const say = words.whatIf.experiment;
+  const { commands } = app.setup;
+  const own = commands.slice(0, commands.length - (offer?.commands.length ?? 0));
+  const isPlainUpdate = offer?.schedule === 'update' && offer.settings.length === 0;
+  const added = isPlainUpdate ? say.updates(1) : offer ? offerText(app, offer) : '';
+  if (isSituation || own.length === 0) return experimentName(own, added);
+  return added ? `${say.asWritten}. ${added}` : say.asWritten;
 }

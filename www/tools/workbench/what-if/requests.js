@@ -1,5 +1,5 @@
 /** The worker's side of What if. The engine decides what to measure, when a run is over, and what the runs support. */
-import { readSpread, roundsOf } from '../../../engine/answer-summary.js';
+import { readSpread } from '../../../engine/answer-summary.js';
 import { findWithEvidence } from '../find-failure/evidence.js';
 
 /** @import { Glue, Sample, Scope, Setup } from '../../../engine/types.js' */
@@ -9,20 +9,19 @@ export const whatIfRequests = (glue) => ({
   ...changeRequests(glue),
   ...measureRequests(glue),
   ...searchRequests(glue),
-  /** @type {(setup: Setup, untilUs: number) => ReturnType<typeof spreadByRound>} */
-  spreadByRound: (setup, untilUs) => spreadByRound(new (glue().Workshop)(setup), untilUs),
+  /** @type {(setup: Setup, untilUs: number) => ReturnType<typeof roundLength>} */
+  roundLength: (setup, untilUs) => roundLength(new (glue().Workshop)(setup), untilUs),
 });
 
 /**
- * Plays a run and frees it. Returns how far its update had spread after each round; null if not in rounds.
+ * Plays a run and frees it. Returns the length of the rounds in which its update spreads, if it does so in rounds.
  * @param {import('../../../engine/types.js').Workshop} engine
  * @param {number} untilUs
  */
-function spreadByRound(engine, untilUs) {
+function roundLength(engine, untilUs) {
   try {
     engine.advance(untilUs, Infinity);
-    const record = readSpread(engine);
-    return record ? { round: record.round, rounds: roundsOf(record, record.round) } : null;
+    return readSpread(engine)?.round;
   } finally {
     engine.free();
   }
@@ -43,10 +42,10 @@ const searchRequests = (glue) => ({
 /** @param {() => Glue} glue */
 const changeRequests = (glue) => ({
   /** @type {Glue['change']} */
-  prepareChange: (setup, name, value, script) => glue().change(setup, name, value, script),
+  prepareChange: (setup, name, value) => glue().change(setup, name, value),
 
   /** @type {Glue['accept_offer']} */
-  acceptOffer: (before, after, name, now) => glue().accept_offer(before, after, name, now),
+  acceptOffer: (before, after, name) => glue().accept_offer(before, after, name),
 
   /** @param {Setup} setup */
   withValidCommands: (setup) => glue().with_commands(setup, setup, ''),
@@ -61,15 +60,14 @@ const measureRequests = (glue) => ({
   seedCount: (events, nodes, wanted) => glue().seed_count(events, nodes, wanted),
 
   /**
-   * Also returns `before` as it is measured, and the commands that do not apply to it.
+   * Also returns `before` as it is measured, without the commands that do not apply to it.
    * @param {Setup} before
    * @param {Setup} after
    * @param {string} name
-   * @param {boolean} follows Whether `before` takes the commands of `after`.
    */
-  question(before, after, name, follows) {
-    const { setup, skipped } = glue().with_commands(before, follows ? after : before, follows ? name : '');
-    return { question: glue().question(setup, after, name), before: setup, skipped };
+  question(before, after, name) {
+    const { setup } = glue().with_commands(before, before, '');
+    return { question: glue().question(setup, after, name), before: setup };
   },
 
   /** @type {Glue['measure']} */

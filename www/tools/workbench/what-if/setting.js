@@ -1,33 +1,52 @@
-/** The row of large controls, and how a presenter's remote moves through it. */
-
+/** The settings to choose from, the chosen one's large control, and how a presenter's remote moves through them. */
 import { button } from '../../../actions/buttons.js';
 import { readAct } from '../../../engine/acts.js';
 import { el } from '../../../ui/dom.js';
-import { keepFocus } from '../../../ui/ui.js';
+import { keepFocus, picture } from '../../../ui/ui.js';
+import { isUpright } from '../../../ui/zoom.js';
 import { html, nothing, render } from '../../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../../words/words.js';
 import { fieldOf } from '../fields.js';
 import { isAdjustable, mainFields, nextValue, protocolField } from './controls.js';
+import { valueText } from './wording.js';
+
+/** @import { Field } from '../settings.js' */
 
 const MAX_LISTED_COMMANDS = 3;
-/** The row scrolls only this long after a press, so that a second tap still finds its button. */
-const SCROLL_DELAY_MS = 600;
+/** The menu begins on this setting, which every protocol has. */
+const FIRST_SETTING = 'loss';
+/** The least height of a line of the list, in multiples of its font size. */
+const MIN_LINE_EMS = 1.45;
 const PANEL_ACTIONS = ['acceptOffer', 'revealResults'];
 const SEARCH_ACTIONS = ['findFailure', 'startSearch', 'cancelSearch', 'leaveFailure', 'closeSearch'];
+const NOTHING_WANTED = Object.freeze({ name: '', value: '', problem: '' });
 
-export class Row {
+/** @param {Field} field */
+const shownValue = (field) => (field.value ? valueText(field, field.value) : (field.placeholder ?? ''));
+
+export class SettingPicker {
   #app;
   #experiment;
   #host = el('section', { id: 'what-if', className: 'what-if', tabIndex: -1, hidden: true });
-  /** The value that was asked for last, until the run has it. If the engine refuses it, it stays with the reason. */
-  #wanted = { name: '', value: '', problem: '' };
+  /**
+   * The value that was asked for last, until the run has it. If the engine refuses it, it stays with the reason.
+   * @type {{ name: string, value: string, problem: string }}
+   */
+  #wanted = NOTHING_WANTED;
   /** The field or action that the remote has selected; '' if none. */
   selected = '';
   /** Whether the focused control was reached by pointer, so that it should give the keys back when it is done. */
   #isPointed = false;
-  /** The change whose control was last brought into view. */
-  #scrolledTo = '';
-  #scrollTimer = 0;
+  /** The setting whose control is shown; '' until the user chooses one. */
+  #chosen = '';
+  /** The changed setting that the menu last followed. */
+  #followed = '';
+  /** Whether Find a failure has the column. The picker then only takes the remote's keys. */
+  #isEmpty = false;
+  /** A change ends a lesson's step and brings the column, but the control must stay under the pointer. */
+  #staysBelow = false;
+  /** Whether the list of all settings has the column. */
+  showsList = false;
 
   /**
    * @param {import('../../../app.js').App} app
@@ -40,7 +59,6 @@ export class Row {
     this.#host.addEventListener('keydown', (event) => this.#passOn(event));
     this.#host.addEventListener('pointerdown', () => {
       this.#isPointed = true;
-      clearTimeout(this.#scrollTimer);
     });
     this.#host.addEventListener('change', ({ target }) => {
       if (this.#isPointed && target instanceof HTMLSelectElement) this.focus();
@@ -58,19 +76,43 @@ export class Row {
   show(isOpen) {
     this.#host.hidden = !isOpen;
     this.selected = '';
-    this.#scrolledTo = '';
-    this.#wanted = { name: '', value: '', problem: '' };
+    this.#chosen = '';
+    this.#followed = '';
+    this.#staysBelow = false;
+    this.#wanted = NOTHING_WANTED;
     if (!isOpen) render(nothing, this.#host);
     else this.#app.region('foot').append(this.#host);
+  }
+
+  /**
+   * @param {HTMLElement | null} column Without one, the picker is a line below the stage.
+   * @param {{ isEmpty: boolean }} options
+   */
+  place(column, { isEmpty }) {
+    const host = this.#host;
+    const parent = (!this.#staysBelow && column) || this.#app.region('foot');
+    this.#isEmpty = isEmpty;
+    if (host.parentElement === parent) return;
+    const hadFocus = host.contains(document.activeElement);
+    if (parent === column) parent.prepend(host);
+    else parent.append(host);
+    if (hadFocus) this.focus();
+  }
+
+  get #isBelow() {
+    return this.#host.parentElement === this.#app.region('foot');
   }
 
   focus() {
     this.#host.focus({ preventScroll: true });
   }
 
-  /** The fields with the run's values. */
+  /** The fields with the user's values, which an experiment on stage may override for a while. */
   get fields() {
-    return [protocolField(this.#app, this.#experiment.protocols), ...mainFields(this.#app)];
+    const { catalog, protocol } = this.#app;
+    const { subject, protocols } = this.#experiment;
+    const source = { catalog, protocol, setup: subject.setup };
+    return [protocolField(source, protocols), ...mainFields(source)];
   }
 
   get #shownFields() {
@@ -86,10 +128,12 @@ export class Row {
   async #ask(name, value) {
     const wanted = { name, value, problem: '' };
     this.#wanted = wanted;
+    this.#chosen = name;
+    this.#staysBelow = this.#isBelow;
     this.paint();
-    await this.#app.press('trySetting', name, value);
+    await this.#app.press('trySetting', name, value, true);
     // Back drops a press that is still waiting for its turn.
-    if (this.#wanted === wanted) this.#wanted = { name: '', value: '', problem: '' };
+    if (this.#wanted === wanted) this.#wanted = NOTHING_WANTED;
   }
 
   /**
@@ -105,7 +149,7 @@ export class Row {
 
   /** Another run has replaced the one for which a value was refused. */
   forgetProblem() {
-    if (this.#wanted.problem) this.#wanted = { name: '', value: '', problem: '' };
+    if (this.#wanted.problem) this.#wanted = NOTHING_WANTED;
   }
 
   /**
@@ -127,18 +171,21 @@ export class Row {
    * @param {string} key
    */
   key(key) {
-    const fields = this.#shownFields.filter(isAdjustable);
+    if (!['PageUp', 'PageDown', 'Escape'].includes(key)) return false;
+    const fields = this.#isEmpty ? [] : this.#shownFields.filter(isAdjustable);
+    const selectedField = () => fields.find(({ name }) => name === this.selected);
     if (key === 'PageUp') {
       const stops = this.#stops(fields.map(({ name }) => name));
       this.selected = stops[stops.indexOf(this.selected) + 1] ?? '';
+      // The list shows the selection itself.
+      if (selectedField() && !this.showsList) this.#chosen = this.selected;
       this.paint();
-      this.#host.querySelector('.selected')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-    } else if (key === 'PageDown' && this.selected) {
-      const field = fields.find(({ name }) => name === this.selected);
+    } else if (key === 'PageDown') {
+      if (!this.selected) return false;
+      const field = selectedField();
       if (field) this.#ask(field.name, nextValue(field));
       else this.#pressSelected();
-    } else if (key === 'Escape') this.#app.press('closeWhatIf');
-    else return false;
+    } else this.#app.press('closeWhatIf');
     this.#app.refresh();
     return true;
   }
@@ -155,14 +202,18 @@ export class Row {
       ...names.slice(0, split),
       ...available(PANEL_ACTIONS),
       ...names.slice(split),
-      ...available(['resultDetails', ...SEARCH_ACTIONS, 'undoChange', 'showCluster', 'title', 'closeWhatIf']),
+      ...available(['keepSetting', 'resultDetails', ...SEARCH_ACTIONS]),
+      ...available(['undoChange', 'showCluster', 'title', 'closeWhatIf']),
     ];
   }
 
   /** Some buttons disappear when they are pressed, so the selection returns to the setting. */
   #pressSelected() {
     const action = /** @type {import('../../../actions/names.js').ActionName} */ (this.selected);
-    if ([...PANEL_ACTIONS, 'showCluster'].includes(action)) this.selected = this.#experiment.change?.name ?? '';
+    if ([...PANEL_ACTIONS, 'showCluster'].includes(action)) {
+      this.selected = this.#experiment.change?.name ?? '';
+      this.#chosen = this.selected || this.#chosen;
+    }
     if (SEARCH_ACTIONS.includes(action)) this.selected = action === 'findFailure' ? 'startSearch' : '';
     if (action === 'title') this.#app.press('title', true);
     else this.#app.press(action);
@@ -179,35 +230,106 @@ export class Row {
     return this.#wanted.problem || [remarks.map((text) => html`<span>${text}</span> `), list];
   }
 
-  paint() {
-    if (!this.isOpen) return;
-    const mark = (/** @type {string} */ name) => (name === this.selected ? 'selected' : '');
-    const controls = this.#shownFields.map((field) => {
-      const problem = field.name === this.#wanted.name ? this.#wanted.problem : '';
-      const control = fieldOf({ ...field, problem }, (name, value) => this.#ask(name, value));
-      const look = field.name === this.#experiment.change?.name ? 'changed' : '';
-      return html`<div class="control ${look} ${mark(field.name)}" data-kind=${field.kind ?? nothing}>${control}</div>`;
-    });
-    this.#host.ariaLabel = words.actions.whatIf[0];
-    this.#host.dataset.selected = this.selected;
-    render(
-      html`<p class="note" aria-live="polite">${this.#note}</p>
-        <div class="controls">${controls}</div><span class="swipe" aria-hidden="true">${words.whatIf.swipe}</span>
-        ${button(this.#app, 'undoChange', { look: mark('undoChange') })}`,
-      this.#host,
-    );
-    this.#keepChangeInView();
+  /** The menu follows each change once, as after Back, and is then the user's. */
+  #followChange() {
+    const name = this.#experiment.change?.name ?? '';
+    if (name && name !== this.#followed) this.#chosen = name;
+    this.#followed = name;
   }
 
-  /** Where the row scrolls sideways, it follows each change once, and is then the user's to scroll. */
-  #keepChangeInView() {
-    const { name = '', value = '' } = this.#experiment.change ?? {};
-    if (this.#scrolledTo === `${name} ${value}`) return;
-    this.#scrolledTo = `${name} ${value}`;
-    clearTimeout(this.#scrollTimer);
-    this.#scrollTimer = setTimeout(() => {
-      const control = this.#host.querySelector('.control.selected') ?? this.#host.querySelector('.control.changed');
-      control?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-    }, SCROLL_DELAY_MS);
+  /** @param {string} name */
+  #choose(name) {
+    this.#chosen = name;
+    this.selected = '';
+    this.forgetProblem();
+    this.paint();
+    this.#app.refresh();
+  }
+
+  /** @param {string} name */
+  #mark(name) {
+    return name === this.selected ? 'selected' : '';
+  }
+
+  get #undo() {
+    const text = html`${picture('undo')}<span>${words.actions.undoChange[0]}</span>`;
+    return button(this.#app, 'undoChange', { look: `plain ${this.#mark('undoChange')}`, text });
+  }
+
+  /**
+   * Returns whether the column has a line for each setting, below the heading. A phone's has not.
+   * @param {number} settings
+   */
+  #hasRoomForList(settings) {
+    if (this.#isBelow || isUpright()) return false;
+    const column = /** @type {HTMLElement} */ (this.#host.parentElement);
+    const fontSize = Number.parseFloat(getComputedStyle(column).fontSize);
+    return column.clientHeight >= (settings + 2) * MIN_LINE_EMS * fontSize;
+  }
+
+  /** @param {Field[]} fields */
+  #list(fields) {
+    /** @type {(field: Field, event: MouseEvent) => void} */
+    const choose = ({ name }, { detail }) => {
+      this.#choose(name);
+      // The button is gone. A key goes on to the control, and a pointer leaves the keys to the page.
+      const control = detail === 0 && this.#host.querySelector('.control :is([type=text], select, :checked)');
+      if (control instanceof HTMLElement) control.focus();
+      else this.focus();
+    };
+    const lines = fields.map(
+      (field) => html`<button type="button" class="button ${this.#mark(field.name)}" data-setting=${field.name}
+        title=${field.help || nothing} ?disabled=${!isAdjustable(field)}
+        @click=${(/** @type {MouseEvent} */ event) => choose(field, event)}>
+        <span>${field.label}</span> <b>${shownValue(field)}</b></button>`,
+    );
+    // The search is under More, which a remote does not reach.
+    const search = this.selected === 'findFailure' && button(this.#app, 'findFailure', { look: 'plain selected' });
+    return html`<h2>${words.whatIf.choose}</h2>${search || (this.#app.gate.can('undoChange') ? this.#undo : nothing)}
+      <div class="setting-list">${lines}</div>`;
+  }
+
+  /**
+   * The menu has every setting's value, so that none is changed unseen.
+   * @param {Field[]} fields
+   * @param {Field} chosen
+   */
+  #menu(fields, chosen) {
+    const options = fields.map(
+      (field) =>
+        html`<option value=${field.name} .selected=${field === chosen}>${field.label}: ${shownValue(field)}</option>`,
+    );
+    const choose = (/** @type {Event} */ { target }) => this.#choose(/** @type {HTMLSelectElement} */ (target).value);
+    return html`<div class="chooser"><span aria-hidden="true">${chosen.label}</span>
+      <select aria-label=${words.compare.setting} @change=${choose}>${options}</select></div>`;
+  }
+
+  /** @param {Field[]} fields */
+  #controls(fields) {
+    const named = (/** @type {string} */ name) => fields.find((one) => one.name === name);
+    const first = [named(FIRST_SETTING), ...fields].find((one) => one && isAdjustable(one));
+    const field = named(this.#chosen) ?? first ?? fields[0];
+    const problem = field.name === this.#wanted.name ? this.#wanted.problem : '';
+    // On a phone, the control shares its line with the menu.
+    const isSegmented = field.isSegmented && !isUpright();
+    const control = fieldOf({ ...field, problem, isSegmented }, (name, value) => this.#ask(name, value));
+    const look = field.name === this.#experiment.change?.name ? 'changed' : '';
+    return html`${this.#menu(fields, field)}<div class="control ${look} ${this.#mark(field.name)}">${control}</div>
+      ${this.#undo}<p class="note" aria-live="polite">${this.#note}</p>`;
+  }
+
+  paint() {
+    if (!this.isOpen) return;
+    const host = this.#host;
+    this.#followChange();
+    const fields = this.#isEmpty ? [] : this.#shownFields;
+    const isUnchosen = !this.#experiment.isTrial && !fields.some(({ name }) => name === this.#chosen);
+    this.showsList = !this.#isEmpty && isUnchosen && this.#hasRoomForList(fields.length);
+    host.ariaLabel = words.actions.whatIf[0];
+    host.dataset.selected = this.selected;
+    host.classList.toggle('unseen', this.#isEmpty);
+    host.classList.toggle('lists', this.showsList);
+    if (this.#isEmpty) render(nothing, host);
+    else render(this.showsList ? this.#list(fields) : this.#controls(fields), host);
   }
 }

@@ -1,11 +1,8 @@
 /** What the caption and the panel say about a change. They claim only what the engine's test supports. */
-import { readAct } from '../../../engine/acts.js';
-import { roundOf } from '../../../engine/rounds.js';
 import { bytes, count, decimal, percent, words } from '../../../words/words.js';
 import { readable } from '../values.js';
 import { valueLabel } from './controls.js';
 import { contraryVerdict, restsOnDeadSpreads } from './exceptions.js';
-import { SPREAD_TIMES } from './measurement.js';
 
 /** @import { Field } from '../settings.js' */
 /** @import { Asked, Comparison, Measured } from '../../../engine/types.js' */
@@ -17,8 +14,6 @@ import { SPREAD_TIMES } from './measurement.js';
  * @property {number} horizon How long an outcome was waited for, in microseconds.
  * @property {Measured[]} before
  * @property {Measured[]} after
- * @property {string[]} [skipped] The commands that the previous run could not take.
- * @property {number} [round] For the time of a spread, the length of both runs' rounds, in microseconds.
  * @property {Comparison | undefined} comparison Undefined until all runs are done.
  */
 /** @typedef {Finding & { comparison: Comparison }} Compared */
@@ -105,19 +100,6 @@ export function decisiveFigures({ comparison, asked: { unit } }) {
 }
 
 /**
- * Returns a spread's medians in rounds, as its bars count them, unless that would hide the difference between them.
- * @param {Finding} finding
- */
-function medianRounds({ asked, comparison, round = NaN }) {
-  if (!comparison || restsOn(comparison, 'mean')) return undefined;
-  const roundsOf = (/** @type {Measured} */ { value }) =>
-    asked.unit === 'rounds' ? (value ?? NaN) : roundOf(Math.round((value ?? NaN) * 1e6), round);
-  const [before, after] = [roundsOf(comparison.before), roundsOf(comparison.after)];
-  const hidesDifference = before === after && comparison.before.value !== comparison.after.value;
-  return Number.isNaN(before + after) || hidesDifference ? undefined : { before, after };
-}
-
-/**
  * Returns the two figures that sum up a measure; undefined until all runs are done. `before` may rely on the unit
  * that follows `after`, and `beforeAlone` does not.
  * @param {Finding} finding
@@ -126,10 +108,10 @@ function medianRounds({ asked, comparison, round = NaN }) {
 export function pairOf(finding) {
   const { comparison } = finding;
   if (!comparison) return undefined;
-  const rounds = medianRounds(finding);
-  if (rounds) {
-    const [beforeAlone, after] = [rounds.before, rounds.after].map((number) => words.rounds(number));
-    return { before: count(rounds.before), beforeAlone, after, isMean: false };
+  const rounds = [comparison.before.value, comparison.after.value];
+  if (finding.asked.unit === 'rounds' && rounds[0] !== null && rounds[1] !== null && !restsOn(comparison, 'mean')) {
+    const [beforeAlone, after] = [words.rounds(rounds[0]), words.rounds(rounds[1])];
+    return { before: count(rounds[0]), beforeAlone, after, isMean: false };
   }
   const figures = decisiveFigures(finding);
   const [before, after] =
@@ -252,18 +234,13 @@ export function reasonText(finding) {
   if (comparison.after.kind !== 'value') return sentenceOf(comparison.after.reason);
   if (comparison.before.kind === 'none' && before.length > 0) {
     const why = sentenceOf(comparison.before.reason);
-    return skippedText(finding) || (why && words.whatIf.previously(why));
+    return why && words.whatIf.previously(why);
   }
   if (isOmission(asked.reason)) return sentenceOf(asked.reason);
   if (isAbsent(finding) && asked.reason === 'already-overlap') return sentenceOf(asked.reason);
   if (isAbsent(finding)) return sentenceOf(reason ?? comparison.after.reason ?? asked.reason);
   const isSame = verdict === 'same' && !comparison.is_unclear && !comparison.needs_more;
   return isSame && !isAboutZero(asked.reason) ? sentenceOf(asked.reason) : '';
-}
-
-/** @param {Finding} finding */
-function skippedText({ skipped = [] }) {
-  return skipped.length > 0 ? words.whatIf.skippedBefore(readAct(skipped[0]).text, skipped.length - 1) : '';
 }
 
 /** @param {string | null} reason */
@@ -347,17 +324,20 @@ function claimOf(finding) {
 }
 
 /**
- * Whether a verdict about time is only a symptom of failure, and so must not be claimed: spreads have died out, or a bad
- * network has had the node declared dead before its crash.
+ * Whether a verdict is only a symptom of another, and so must not be claimed: spreads have died out, a bad network has
+ * had the node declared dead before its crash, or nodes that are cut off count as alive only until they are noticed.
  * @param {Compared} finding
  * @param {Compared[]} findings
  */
 export function isSymptom(finding, findings) {
-  const { asked, comparison } = finding;
-  const [missed, believedDead] = ['missed', 'believed-dead'].map((id) => findings.find((one) => one.asked.id === id));
-  if (asked.id === 'detection-time' && asked.role === 'cost') {
-    const verdicts = [comparison.verdict, believedDead?.comparison.verdict];
-    return verdicts.includes('less') && verdicts.includes('more');
+  const { asked } = finding;
+  const withId = (/** @type {string} */ id) => findings.find((one) => one.asked.id === id);
+  const [missed, detection, believedDead] = ['missed', 'detection-time', 'believed-dead'].map(withId);
+  if (detection?.asked.role === 'cost' && (finding === detection || finding === believedDead)) {
+    const verdicts = [detection.comparison.verdict, believedDead?.comparison.verdict];
+    const isNoticedLater = detection.asked.is_largest_group && verdicts[0] === 'more';
+    const symptom = isNoticedLater ? believedDead : detection;
+    return verdicts.includes('less') && verdicts.includes('more') && finding === symptom;
   }
   return asked.id === 'last-delivery' && missed !== undefined && restsOnDeadSpreads(finding, missed);
 }
@@ -374,17 +354,34 @@ export const isSameTotal = ({ asked, comparison }) =>
   comparison.before.value === comparison.after.value;
 
 /**
+ * Returns the sentence that says why one side of a change does not show, or ''.
+ * @param {Compared[]} findings
+ * @param {Parameters<typeof captionOf>[2]} missing
+ * @param {string | undefined} sendLimit
+ */
+function caveatOf(findings, missing, sendLimit) {
+  const say = words.whatIf;
+  const verdictOn = (/** @type {string[]} */ ...ids) =>
+    findings.find(({ asked }) => ids.includes(asked.id))?.comparison.verdict;
+  const time = verdictOn('spread-time', 'last-delivery');
+  if (sendLimit && verdictOn('messages') === 'same' && (time === 'less' || time === 'more'))
+    return say.sameSends(sendLimit, time === 'less');
+  const showsOtherCost = missing === 'cost' && findings.some(({ comparison }) => comparison.verdict === 'more');
+  return missing ? say.cannotShow[showsOtherCost ? 'mainCost' : missing] : '';
+}
+
+/**
  * Returns the caption for a change: every difference, and at least two measures. The panel has the figures.
  * @param {string} setting
  * @param {Compared[]} findings
  * @param {'gain' | 'cost' | 'effect' | null} [missing] What only another experiment would show.
+ * @param {string} [sendLimit] For a change of fanout, after how many sends a node stops, if it does.
  */
-export function captionOf(setting, findings, missing = null) {
+export function captionOf(setting, findings, missing = null, sendLimit = undefined) {
   const say = words.whatIf;
   const [first] = findings;
   const omitted = findings.filter(hidesCost);
-  const showsOtherCost = missing === 'cost' && findings.some(({ comparison }) => comparison.verdict === 'more');
-  const caveats = [missing ? say.cannotShow[showsOtherCost ? 'mainCost' : missing] : '', ...omitted.map(reasonText)];
+  const caveats = [caveatOf(findings, missing, sendLimit), ...omitted.map(reasonText)];
   if (first.after.length === 1 && first.comparison.after.kind !== 'none') {
     const figures = findings
       .filter(({ asked }) => asked.id !== 'total-messages')
@@ -415,11 +412,13 @@ export function captionOf(setting, findings, missing = null) {
   // The panel shows these shorter times, so the caption says why they are no gain.
   const symptoms = findings
     .filter((finding) => finding.comparison.verdict === 'less' && isSymptom(finding, findings))
-    .map(({ asked }) => (asked.id === 'detection-time' ? say.onlySeemsFaster : say.onlyDiesOut));
+    .map(
+      ({ asked }) => ({ 'detection-time': say.onlySeemsFaster, 'last-delivery': say.onlyDiesOut })[String(asked.id)],
+    );
   const totals = findings.filter(isSameTotal).map(({ comparison }) => say.sameTotal(comparison.after.value ?? 0));
   // The class has just watched the exception, so it takes the place of remarks that only add detail.
   const details = exception ? [] : [...totals, ...reasons.map(reasonText)];
-  const why = [...new Set([skippedText(first), ...caveats, ...symptoms, ...details])].filter(Boolean);
+  const why = [...new Set([...caveats, ...symptoms, ...details])].filter(Boolean);
   return [sentence, exception, ...why.slice(0, claims.length > 0 ? 1 : 2)].filter(Boolean).join(' ');
 }
 
@@ -443,19 +442,15 @@ function thisRunText(finding, findings) {
 
 /**
  * @param {import('./measurement.js').Measurement} measurement
- * @param {number | null} [round] The length of a round of the bars on stage, if there are any.
  * @returns {Finding[]}
  */
-export function findingsOf({ question, before, after, comparisons, skipped, previousSpread, inRounds }, round) {
+export function findingsOf({ question, before, after, comparisons, inRounds }) {
   if (!question) return [];
-  const sharedRound = round && round === previousSpread?.round ? round : undefined;
   return question.measures.map((asked, i) => ({
     asked: i === inRounds?.index ? { ...asked, unit: 'rounds' } : asked,
     horizon: question.scope.horizon,
     before: before.map(({ results }) => results[i]),
     after: after.map(({ results }) => results[i]),
     comparison: comparisons?.[i],
-    skipped,
-    round: SPREAD_TIMES.includes(asked.id) ? sharedRound : undefined,
   }));
 }
