@@ -27,7 +27,7 @@ async function measured({ before, after }, name) {
 
 const changeOf = (scenario, name, value) =>
   requests.prepareChange(glue.parse_scenario(`gossip 5\n${scenario.replaceAll('; ', '\n')}\n`), name, value);
-const accepted = ({ before, after }, name) => requests.acceptOffer(before, after, name, 0);
+const accepted = ({ before, after }, name) => requests.acceptOffer(before, after, name);
 const captionFor = (measurement) => captionOf('x', findingsOf(measurement), suggestionOf(measurement)?.missing);
 
 test('a partition is not called a crash', async () => {

@@ -30,7 +30,8 @@ export default {
     },
     offer: {
       term: 'Vorschlag',
-      definition: 'Ein Experiment, das „Was wäre…“ anbietet, wenn es in einem Lauf nichts zu messen gibt.',
+      definition:
+        'Ein Experiment, das „Was wäre…“ anbietet, wenn das gespielte die Wirkung einer Einstellung nicht zeigen kann.',
     },
     verdict: {
       term: 'Urteil',

@@ -27,7 +27,8 @@ export default {
     freePlay: { term: 'modo libre', definition: 'Actuar sobre un clúster fuera de la introducción y las lecciones.' },
     offer: {
       term: 'propuesta',
-      definition: 'Un experimento que «¿Y si…?» sugiere cuando no hay nada que medir en una ejecución.',
+      definition:
+        'Un experimento que «¿Y si…?» sugiere cuando el que ha reproducido no puede mostrar el efecto de un ajuste.',
     },
     verdict: {
       term: 'veredicto',
