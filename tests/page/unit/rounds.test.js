@@ -78,7 +78,6 @@ test('Chart’s axis includes an earlier run with longer rounds', async () => {
   const chart = new SpreadView(app);
   await chart.record();
   Object.setPrototypeOf(app, fast);
-  app.usual = () => '';
   chart.nextRun();
   const { rounds, earlier } = await chart.load();
   const end = earlier[0].x[earlier[0].y.indexOf(100)];
