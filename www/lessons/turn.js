@@ -101,7 +101,7 @@ export class Turn {
     if (nextIn === 'program' && nextIn in app.gate.actions) return app.press(nextIn);
     if (nextIn !== 'slider') return this.#handOver(track);
     // What if would hide the slider.
-    if (this.#showsWhatIf) await app.press('closeWhatIf');
+    if (this.#showsWhatIf) await app.gate.now('closeWhatIf');
     this.#track = track;
     this.#awaitsSlider = true;
     app.session.writeAddress();

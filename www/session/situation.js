@@ -23,11 +23,11 @@ const LINK_COMMANDS = ['partition', 'cut', 'isolate', 'block-udp', 'restore'];
 /** No command ends these; a later one only adds to or replaces an earlier one. */
 const CONDITIONS = ['delay', 'slow', 'clock', 'drift'];
 /**
- * The faults of a node, with the commands that end each, and whether a frame shows it.
+ * The faults of a node, with the commands after which the fault is no longer the cause, and whether a frame shows it.
  * @type {Record<string, { repairs: string[], shows: (frame: Frame, index: number) => boolean }>}
  */
 const NODE_FAULTS = {
-  kill: { repairs: ['restart', 'rolling'], shows: (frame, index) => !isUp(frame, index) },
+  kill: { repairs: ['restart', 'rolling', 'leave'], shows: (frame, index) => !isUp(frame, index) },
   freeze: { repairs: ['thaw', 'kill'], shows: ({ state }, index) => (state[index] & NODE.FROZEN) !== 0 },
 };
 

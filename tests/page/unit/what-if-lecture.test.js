@@ -154,12 +154,59 @@ test('closing also overtakes a change that is still on its way', async () => {
     await lecture(OPENING, ['inject 1']);
     const own = standing();
     await press('whatIf');
-    for (const loss of ['10%', '30%']) app.press('trySetting', 'loss', loss, true);
+    for (const loss of ['10%', '30%']) app.press('trySetting', 'loss', loss);
     for (let i = 0; i < gap; i += 1) await null;
     await press('closeWhatIf');
     await frame(0);
     assert.deepEqual([standing(), isOpen()], [own, false], `${gap} microtasks later`);
   }
+});
+
+test('an action or a second return right after closing finds the user’s run back', async () => {
+  await lecture(OPENING, EXERCISE.slice(0, 3));
+  const own = standing();
+  await change('loss', '30%');
+  app.press('closeWhatIf');
+  await press('kill', [2]);
+  assert.deepEqual(app.run.history.commands.slice(0, -1), own.commands);
+  assert.deepEqual([app.run.acts.at(-1).text, app.run.acts.at(-1).at], ['kill 2', own.now]);
+
+  await app.fresh(scenario('protocol swim; nodes 5'));
+  await change('loss', '30%');
+  app.press('undoChange');
+  await press('closeWhatIf');
+  assert.deepEqual([app.setup.protocol, app.setup.knobs.loss], ['swim', undefined]);
+});
+
+test('loss is not compared with an experiment’s own burst of loss', async () => {
+  await lecture(scenario('protocol swim; nodes 6'), ['kill 3']);
+  await answer('detector', 'plain');
+  await press('acceptOffer');
+  await change('loss', '10%');
+  assert.deepEqual([textOf('.change'), textOf('.experiment')], ['Packet loss 0% → 10%', 'Crash a node']);
+});
+
+test('closing also returns from a failure that was found with a change', async () => {
+  await lecture(OPENING, ['inject 1']);
+  const own = standing();
+  await change('loss', '50%');
+  await press('findFailure');
+  await until(() => app.gate.can('startSearch'));
+  await press('startSearch');
+  await until(() => app.view.failure !== '');
+  await press('closeWhatIf');
+  await frame(0);
+  assert.deepEqual([standing(), isOpen(), app.view.failure], [own, false, '']);
+});
+
+test('Compare keeps the setting, also after it has closed', async () => {
+  await lecture(OPENING, ['inject 1']);
+  await answer('loss', '50%');
+  await press('sideBySide');
+  await until(() => app.beside);
+  await press('compare');
+  await press('closeWhatIf');
+  assert.deepEqual([app.setup.knobs.loss, app.beside], ['50%', null]);
 });
 
 test('Keep this setting, acting, New run and the workbench go on with the change, and Undo still returns', async () => {
@@ -193,6 +240,9 @@ test('a scenario file keeps its times, and says so', async () => {
   await change('fanout', '2');
   assert.deepEqual(app.run.history.commands, ['1s inject 1', '2s kill 3', '9s restart 3']);
   assert.equal(textOf('.experiment'), 'The run’s commands, at their own times');
+  await press('keepSetting');
+  await change('loss', '10%');
+  assert.equal(app.run.history.commands.length, 3);
 });
 
 test('there are no figures before a change, and Details closes with What if', async () => {
@@ -217,6 +267,12 @@ test('two changes and then closing return to a lesson’s step', async () => {
   await openStep(lesson, lesson.steps[2].name);
   await until(() => !app.run.playing);
   const own = standing();
+  const isAtStep = () => document.querySelector('.lesson[data-step="swim/3"]') && app.session.modes.has('lesson');
+  await change('loss', '30%');
+  await press('undoChange');
+  await until(() => isAtStep() && !app.run.playing);
+  await frame();
+  assert.ok(isOpen());
   await change('loss', '30%');
   await change('nodes', '8');
   assert.equal(app.run.shown.nodes, 8);

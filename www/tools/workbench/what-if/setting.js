@@ -131,7 +131,7 @@ export class SettingPicker {
     this.#chosen = name;
     this.#staysBelow = this.#isBelow;
     this.paint();
-    await this.#app.press('trySetting', name, value, true);
+    await this.#app.press('trySetting', name, value);
     // Back drops a press that is still waiting for its turn.
     if (this.#wanted === wanted) this.#wanted = NOTHING_WANTED;
   }
