@@ -107,7 +107,7 @@ async function reloadWith(page, file, nodes) {
 test('the task that release 5282aff kept for a reload comes back', async ({ page }) => {
   await reloadWith(page, '5282aff/sessionStorage-task.json', 4);
   await expect(page.locator('#title')).toContainText('Rumor mongering');
-  await expect(page.locator('#sentence')).toContainText('Click node 2 to kill it too');
+  await expect(page.locator('.lesson-task')).toContainText('Click node 2 to kill it too');
   await expect(page.getByRole('button', { name: words.lesson.showAnswer })).toBeVisible();
 });
 
@@ -132,6 +132,7 @@ test('the bookmark and the wrong prediction that release 5282aff stored are kept
   await page.reload();
   await press(page, words.course.title);
   await press(page, words.review.title);
+  await page.locator('#review summary').first().click();
   await expect(page.locator('#review details').first()).toContainText('All 15');
 });
 
