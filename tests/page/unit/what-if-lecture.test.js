@@ -63,7 +63,8 @@ test('after each stage of the exercise, fanout 3 is sooner and sends no fewer me
     experiments.push(answers[0].experiment);
   }
   const withDeadNode = 'One update, with node 3 down';
-  assert.deepEqual(experiments, ['One update', withDeadNode, withDeadNode, 'One update', 'One update']);
+  const fresh = 'One update, in a fresh cluster';
+  assert.deepEqual(experiments, [fresh, withDeadNode, withDeadNode, fresh, fresh]);
 });
 
 test('under the send limit, a node pushes as often with either fanout, as the answer says', async () => {
