@@ -2,7 +2,7 @@
  * All that can be done on the page, in one table, and the only way to do it: keys, buttons, lessons and remotes press here. What a row
  * is called and the line about it in the help stand in `words.actions`.
  */
-import { allows } from '../session/allowed.js';
+import { allows, isHidden } from '../session/allowed.js';
 import { Queue } from '../session/queue.js';
 import { LoadError } from '../ui/on-demand.js';
 import { translated, words } from '../words/words.js';
@@ -84,6 +84,23 @@ export class Gate {
    * @param {ActionName} name
    */
   placeOf(name) {
+    const place = this.usualPlaceOf(name);
+    const kept = this.taskButtons;
+    return place === 'deck' && kept && !kept.includes(name) ? 'more' : place;
+  }
+
+  /** The only buttons that a lesson's task leaves in the bar, or null. Without More, the bar must keep them all. */
+  get taskButtons() {
+    const { view, session } = this.#app;
+    const hasMore = !session.modes.has('embed') && !isHidden('top');
+    return view.lesson.actions && hasMore ? ['play', ...view.lesson.actions] : null;
+  }
+
+  /**
+   * Returns where an action's button is outside of a lesson's task.
+   * @param {ActionName} name
+   */
+  usualPlaceOf(name) {
     const place = this.actions[name]?.place;
     if (!place || !this.isAllowed(name)) return undefined;
     return typeof place === 'function' ? place(this.#app) : place;

@@ -45,9 +45,13 @@ export class LessonRecord {
     this.#publish({ turnStart: null });
   }
 
-  /** @param {string} task The task that the user is working on, or ''. */
-  showTask(task) {
-    this.#publish({ hasTask: task !== '' });
+  /**
+   * @param {string} task The task that the user is working on, or ''.
+   * @param {import('./types.js').Lesson['nextControls']} controls
+   */
+  showTask(task, controls) {
+    const { actions = null, hasCount = true } = controls ?? {};
+    this.#publish({ hasTask: task !== '', actions, hidesCount: !hasCount });
   }
 
   /** Keeps only the commands that a new run begins with, since the user may happen to repeat a later one. */

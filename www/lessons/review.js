@@ -16,6 +16,10 @@ import { answerWords, taskWords } from './turn.js';
  */
 const row = (label, text) => (text ? html`<dt>${label}</dt><dd>${text}</dd>` : nothing);
 
+/** @param {unknown} answer */
+const folded = (answer) =>
+  html`<details class="solution"><summary>${words.lesson.showAnswer}</summary>${answer}</details>`;
+
 /** @param {Track} track */
 function explanation(track) {
   const { setup = '', result, why, takeaway } = wordsOf(track.lesson);
@@ -24,15 +28,15 @@ function explanation(track) {
   const taskAnswer = answerWords(track);
   const option = track.option(answer);
   const outcome = result ? track.words(result) : option;
+  const task = html`<p>${words.review.task}: <b>${taskWords(track)}</b></p>${folded(html`<p>${taskAnswer}</p>`)}`;
   return html`<p>${track.words(setup)} <b>${text}</b></p>
-    <dl>
+    ${folded(html`<dl>
       ${row(words.review.prediction, mistake ? track.option(mistake) : '')}
       ${row(words.review.answer, outcome === option ? option : words.review.withResult(option, outcome))}
       ${row(words.lesson.why, track.words(why))}
       ${row(words.lesson.takeaway, track.words(takeaway))}
-      ${row(words.review.task, taskAnswer && taskWords(track))}
-      ${row(words.review.taskAnswer, taskAnswer)}
-    </dl>`;
+    </dl>`)}
+    ${taskAnswer ? task : nothing}`;
 }
 
 export class Review {

@@ -84,7 +84,7 @@ export class Turn {
     // One node's view and a chosen line of the story need their own captions.
     if (view.eyes || view.question.picked) return '';
     // The run's captions need a stage that shows its questions.
-    const isDue = run.acts.length === view.lesson.acts || this.#views || view.isPlain;
+    const isDue = run.acts.length === view.lesson.acts || this.#views || view.isPlain || view.lesson.hidesCount;
     return view.lesson.turnStart !== null && isDue ? this.task : '';
   }
 
@@ -128,7 +128,7 @@ export class Turn {
    */
   async end() {
     const app = this.#app;
-    const needsPicture = this.isOn && app.view.lesson.turnStart !== null && this.#track?.lesson.nextView?.isPlain;
+    const needsPicture = this.isOn && app.view.lesson.turnStart !== null && this.#track?.lesson.nextEndsRun;
     this.#record.endTurn();
     if (needsPicture) await app.fresh(app.setup, false);
   }
@@ -166,7 +166,8 @@ export class Turn {
     if (!track) return;
     if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
-    this.#record.showTask(this.task);
+    const isAsWritten = this.#hasStage && !this.hasOtherRun;
+    this.#record.showTask(this.task, isAsWritten ? this.#track?.lesson.nextControls : undefined);
     this.#showViews();
     this.#keepPicture();
   }
@@ -187,11 +188,14 @@ export class Turn {
     this.#keepsPicture = fits;
   }
 
-  /** Tools that change the settings need the stage, and the task's views may not suit their runs. */
-  get #views() {
+  /** Tools that change the settings need the stage, and the task's views and controls may not suit their runs. */
+  get #hasStage() {
     const { view, session } = this.#app;
-    const isWanted = view.lesson.turnStart !== null && !session.modes.has('what-if', 'workbench', 'compare');
-    return isWanted ? this.#track?.lesson.nextShow : undefined;
+    return view.lesson.turnStart !== null && !session.modes.has('what-if', 'workbench', 'compare');
+  }
+
+  get #views() {
+    return this.#hasStage ? this.#track?.lesson.nextShow : undefined;
   }
 
   #showViews() {

@@ -272,6 +272,13 @@ export interface Lesson {
   challenge?: string;
   /** The step at whose end a task in free play starts. Default: the last. */
   nextFrom?: string;
+  /**
+   * What a task in free play shows. `actions` are the buttons that it names; the others move under More. With
+   * `hasCount: false`, it has no count or story, and remains the caption. Default: all that free play has.
+   */
+  nextControls?: { actions: import('../actions/names.js').ActionName[]; hasCount?: false };
+  /** Whether leaving the task starts its run over, because free play's picture of that run would mislead. */
+  nextEndsRun?: true;
   /** A task keeps that step's `places`. This adds those of hidden nodes, and the marks that the task asks about. */
   nextView?: StageView;
   /** Replaces the stage during a task in free play, if the stage cannot show its result. */

@@ -121,8 +121,8 @@ export interface Staging {
   inFlight: boolean;
   /** Replaces the count of informed nodes. Among `places`, it stands `at` a position; without `value` the count does. */
   headline: { value?: string; note?: string; at?: Position; upright?: Position } | null;
-  /** Whether nodes show what others believe about them. */
-  badges: boolean;
+  /** Whether nodes show what others believe about them. With `bubbles`, only those with a bubble do. */
+  badges: boolean | 'bubbles';
   /** Whether the links of a topology or a broadcast tree are drawn. */
   links: boolean;
   /** Whether suspected nodes show their suspicion timeout as a ring. */

@@ -50,10 +50,27 @@ function momentAfter(wait) {
   return rehearse(glue, { setup, steps }).at(-1);
 }
 
+/** Returns the actions of the buttons within some elements. */
+export const actionsIn = (selector) =>
+  [...document.querySelectorAll(`:is(${selector}) [data-action]`)].map(({ dataset }) => dataset.action);
+
+function assertNoRivalQuestion() {
+  if (!caption().startsWith(words.lesson.tryNext(''))) assert.doesNotMatch(caption(), /\?/);
+}
+
 export const student = {
-  /** Presses a button at once. Returns the moment after it. */
-  async pressNow(...action) {
-    await press(...action);
+  /** The buttons that were pressed, as opposed to gestures on a node. */
+  pressed: new Set(),
+
+  /** Presses a button that is on screen, or acts on a node, at once. Returns the moment after it. */
+  async pressNow(name, ...args) {
+    if (args.length === 0) {
+      assert.ok(actionsIn('#deck, .stage-events').includes(name), `${name} has no button`);
+      student.pressed.add(name);
+    }
+    await press(name, ...args);
+    await frame(0);
+    assertNoRivalQuestion();
     return momentAfter();
   },
 
@@ -68,6 +85,7 @@ export const student = {
     const moment = momentAfter(wait);
     await app.run.seek(moment.at);
     await frame(0);
+    assertNoRivalQuestion();
     return moment;
   },
 };

@@ -1,4 +1,4 @@
-// Does each lesson's task as it is worded, and checks what “Show the answer” says against the run.
+// Does each lesson's task with only the controls that it shows, and checks its answer against the run.
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +17,7 @@ import {
 } from '../../../www/lessons/reading.js';
 import { app } from '../app/app.js';
 import { isSelected } from '../lessons/selected.js';
-import { beginTask, student } from '../lessons/student.js';
+import { actionsIn, beginTask, student } from '../lessons/student.js';
 import { variationsOf } from '../lessons/variations.js';
 import { EXHAUSTIVE } from '../sampling.js';
 
@@ -374,7 +374,12 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
     for (let trial = 0; trial < TRIALS; trial++) {
       await beginTask(lesson);
       app.session.pause();
+      student.pressed.clear();
+      const [play, ...buttons] = actionsIn('#deck');
+      assert.equal(document.querySelector('#title .changes')?.textContent, undefined);
       samples.push(...((await does(trial)) ?? []));
+      const unused = buttons.filter((name) => !student.pressed.has(name));
+      assert.deepEqual([play, ...unused], ['play']);
     }
     typically?.(samples);
   });

@@ -27,6 +27,7 @@ const PICTURE = { kind: 'shards', data: ({ main }) => shardsOf(main.guess) };
 export default {
   id: 'a-third-dies',
   minutes: 4,
+  nextControls: { actions: ['restart'] },
   terms: ['failureDomain'],
   nextShow: [{ ...PICTURE, zones: APART }],
   words: {

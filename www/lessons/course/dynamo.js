@@ -44,11 +44,16 @@ const UPRIGHT_TASK_TURNS = { 2: 0, 3: 0.14, 4: 0.27, 5: 0.39, 7: 0.5, 8: 0.61, 6
 /** @type {import('../../stage/staging.js').RingSpec} */
 const TASK_RING = {
   ...RING,
-  oval: { center: [56, 49], radii: [25, 36], key: 0.675 },
+  oval: { center: [50, 49], radii: [25, 36], key: 0.675 },
   upright: { center: [50, 49], radii: [39, 33], key: 0.93 },
 };
 /** @type {import('../types.js').StageView} */
 const TASK = {
+  isPlain: true,
+  badges: false,
+  tags: ROLES,
+  messages: { order: { label: 'add' }, answer: { label: 'done' } },
+  traffic: { kinds: ['order', 'write', 'answer'] },
   ring: TASK_RING,
   places: onRing(TASK_RING.oval, Object.entries(TASK_TURNS)),
   upright: onRing(TASK_RING.upright, Object.entries(UPRIGHT_TASK_TURNS)),
@@ -94,6 +99,7 @@ function ringOrder({ frame: { range_node: nodes, range_last: tokens } }) {
 export default {
   id: 'dynamo',
   minutes: 4,
+  nextControls: { actions: [], hasCount: false },
   terms: ['consistentHashing', 'quorum', 'hintedHandoff'],
   nextView: TASK,
   words: {

@@ -21,6 +21,7 @@ const sentIn = ({ deliveries, from: start }) =>
 export default {
   id: 'four-nodes',
   minutes: 3,
+  nextControls: { actions: ['inject'] },
   terms: ['gossip', 'convergence'],
   words: {
     name: 'Gossip and convergence',

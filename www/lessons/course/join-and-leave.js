@@ -49,6 +49,7 @@ const UPRIGHT = { 1: [44, 6], 2: [75, 6], 3: [91, 40], 4: [91, 68], 5: [64, 92],
 export default {
   id: 'join-and-leave',
   minutes: 3,
+  nextControls: { actions: ['restart'] },
   words: {
     name: 'Membership: join, leave, crash',
     goal: 'Compare how a cluster learns of a join, a planned departure, and a crash.',

@@ -44,6 +44,7 @@ function coveragePlot({ main: { spread, repair } }, label, { now }) {
 export default {
   id: 'lost',
   minutes: 4,
+  nextControls: { actions: ['inject', 'antiEntropy'] },
   terms: ['antiEntropy'],
   challenge: 'anti-entropy',
   nextFrom: 'spread',

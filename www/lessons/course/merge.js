@@ -14,6 +14,7 @@ const counts = (since, merge = 'merged') => [{ ...PAIR, keys: ['update:1:0', 'up
 export default {
   id: 'merge',
   minutes: 4,
+  nextControls: { actions: ['inject', 'partition'] },
   terms: ['crdt'],
   nextFrom: 'guess',
   nextShow: [{ ...counts('guess', 'counts')[0], sinceLast: 'action' }],

@@ -27,6 +27,7 @@ const comparisons = ({ write, repair }) => 1 + 2 * (repair.frame.delivered - wri
 export default {
   id: 'merkle',
   minutes: 4,
+  nextControls: { actions: ['partition', 'inject'] },
   terms: ['merkleTree'],
   nextShow: [{ ...TREES, sinceLast: 'partition' }],
   words: {

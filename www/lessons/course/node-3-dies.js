@@ -8,6 +8,7 @@ const BOTH_ROUTES = { paths: true, traffic: { senders: [1], nodes: [3] }, trail:
 export default {
   id: 'kill-node-3',
   minutes: 3,
+  nextControls: { actions: ['inject'] },
   terms: ['redundancy'],
   words: {
     name: 'Fault tolerance',

@@ -10,6 +10,7 @@ const PULL = { traffic: { nodes: [3] }, trail: true, since: 'pull' };
 export default {
   id: 'restart-node-3',
   minutes: 4,
+  nextControls: { actions: ['kill', 'inject', 'restart'] },
   terms: ['pull', 'push'],
   words: {
     name: 'Crash recovery',

@@ -55,6 +55,7 @@ const plotOf = (measure, axis) => (takes, label) => {
 export default {
   id: 'one-master',
   minutes: 4,
+  nextControls: { actions: ['restart'] },
   terms: ['singlePointOfFailure'],
   nextFrom: 'dead',
   words: {

@@ -38,6 +38,7 @@ const agree = (/** @type {import('../types.js').Moment} */ moment) =>
 export default {
   id: 'one-way',
   minutes: 3,
+  nextControls: { actions: ['partition'] },
   terms: ['falsePositive', 'incarnation'],
   nextFrom: 'end',
   nextView: { badges: false },
@@ -93,7 +94,7 @@ export default {
     next: 'Node 4 is blocked and declared dead. Press Heal: is that enough to bring it back?',
     nextAnswer:
       'No. Node 4 and the others have declared each other dead, and nobody probes a dead node, so it has to join ' +
-      'again.',
+      'again. Serf and Consul retry by themselves.',
   },
   scenario:
     'gossip 6; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +

@@ -20,6 +20,7 @@ const PLACES = onRing(
 export default {
   id: 'partners',
   minutes: 3,
+  nextControls: { actions: ['inject'] },
   terms: ['topology'],
   words: {
     name: 'Topology and connectivity',

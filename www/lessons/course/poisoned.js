@@ -28,10 +28,12 @@ const versionAt = ({ tables }, node) => count(tables[node - 1].known[0].version)
 export default {
   id: 'poisoned',
   minutes: 4,
+  nextControls: { actions: ['kill', 'restart'], hasCount: false },
   terms: ['checksum'],
   nextFrom: 'change',
   // A count would take the corrupt version for the latest write, because it is higher.
   nextView: { cards: CARDS, messages: MESSAGES, isPlain: true },
+  nextEndsRun: true,
   words: {
     name: 'Corrupt gossip: Amazon S3',
     goal: 'Follow one corrupted message through a cluster, and judge the ways to recover from it.',

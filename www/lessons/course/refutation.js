@@ -18,6 +18,7 @@ const incarnation = (/** @type {Moment} */ { tables }) => numberOf(tables[2], 'i
 export default {
   id: 'refutation',
   minutes: 3,
+  nextControls: { actions: [], hasCount: false },
   nextView: { cards: CARDS },
   words: {
     name: 'SWIM: refuting a suspicion',

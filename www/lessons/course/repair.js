@@ -20,6 +20,7 @@ const repairBytes = ({ start, delta, full = delta }) => full.frame.bytes - start
 export default {
   id: 'repair',
   minutes: 3,
+  nextControls: { actions: ['partition', 'inject'] },
   terms: ['digest', 'antiEntropy'],
   nextShow: [{ ...CARDS, sinceLast: 'action' }],
   words: {

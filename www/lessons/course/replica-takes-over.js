@@ -36,7 +36,8 @@ const beliefOf = ({ beliefs, frame }, node) => beliefs[(node - 1) * frame.nodes 
 const lesson = {
   id: 'replica-takes-over',
   minutes: 4,
-  nextView: { places: { 5: [94, 14], 6: [94, 82] }, upright: { 5: [56, 6], 6: [50, 92] } },
+  nextControls: { actions: ['restart'], hasCount: false },
+  nextView: { places: { 5: [94, 14], 6: [94, 82] }, upright: { 5: [56, 6], 6: [50, 92] }, isPlain: true },
   words: {
     name: 'Redis: failover',
     goal: 'Trace how one node’s suspicion becomes a cluster’s decision, and estimate how long that takes.',

@@ -14,6 +14,7 @@ const deliveries = ({ frame }) => frame.times_heard.reduce((sum, times) => sum +
 export default {
   id: 'riak',
   minutes: 3,
+  nextControls: { actions: ['restart'] },
   terms: ['eagerLazyPush'],
   // The replicas of stored data play no part in a broadcast.
   nextView: { tags: { 4: '', 5: '', 6: '' } },

@@ -69,6 +69,7 @@ function comparisonOf(takes, label) {
 export default {
   id: 'same-failure',
   minutes: 4,
+  nextControls: { actions: [] },
   terms: ['failureDetector', 'falsePositive'],
   nextFrom: 'patient',
   nextView: { tags: NO_TAGS },

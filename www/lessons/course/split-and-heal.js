@@ -22,6 +22,7 @@ function sendsByRound({ write, stop }) {
 export default {
   id: 'split-and-heal',
   minutes: 3,
+  nextControls: { actions: ['partition', 'inject'] },
   terms: ['partition', 'antiEntropy'],
   words: {
     name: 'Network partitions',

@@ -114,8 +114,8 @@ export default {
       suspect: 'With no ack in time, other nodes suspect that the healthy server has crashed.',
       guess: 'Server 1 queues a refutation: “I am alive.” A suspect is declared dead after about 6 s.',
       dead: [
-        'The refutation crawls through the queue. Every node has such a queue, but only one is drawn.',
-        'The refutation is too late. Restarted nodes are suspected too, as gossip fills their own queues.',
+        'The refutation crawls through the queue.',
+        'The refutation is too late: other nodes have declared the healthy server dead.',
       ],
       loop: [
         'The refutation gets out at last, while gossip about suspicions fills the queue behind it.',
@@ -222,7 +222,7 @@ export default {
       duration: 7,
       reveals: true,
       show: RACE,
-      view: ON_SERVER,
+      view: { ...ON_SERVER, badges: 'bubbles' },
       phone: 'strip',
     },
     {

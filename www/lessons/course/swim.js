@@ -48,6 +48,7 @@ const load = (/** @type {Take} */ { calm: { frame } }) => (frame.sent * SECOND_U
 export default {
   id: 'swim',
   minutes: 4,
+  nextControls: { actions: [], hasCount: false },
   words: {
     name: 'SWIM failure detection',
     goal: 'Trace the steps by which SWIM turns a missing reply into a verdict.',

@@ -27,6 +27,7 @@ const sent = ({ frame }) => frame.sent;
 export default {
   id: 'diagram',
   minutes: 3,
+  nextControls: { actions: ['kill', 'inject'] },
   terms: ['fanout'],
   words: {
     name: 'Ideal and real gossip trees',

@@ -31,6 +31,7 @@ const outage = (/** @type {Take} */ { end }) => end.at - CRASH_US;
 export default {
   id: 'two-masters-die',
   minutes: 4,
+  nextControls: { actions: ['kill'] },
   nextView: { places: { 8: [32, 26], 9: [68, 84], 10: [32, 84] }, upright: { 8: [72, 32], 9: [87, 92], 10: [13, 92] } },
   words: {
     name: 'Redis: a split vote',

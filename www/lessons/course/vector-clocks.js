@@ -8,6 +8,7 @@ const UNJUDGED = { ...VERSIONS, neutral: true };
 export default {
   id: 'vector-clocks',
   minutes: 4,
+  nextControls: { actions: ['put'] },
   terms: ['vectorClock'],
   nextShow: [{ ...VERSIONS, clocks: true }],
   words: {

@@ -91,8 +91,8 @@ export default {
     },
     next: 'Drag the slider to 12, four times fanout 3. Is it four times as fast?',
     nextAnswer:
-      'No, only twice as fast: 4 rounds instead of 8, for four times the messages per round. The rounds shrink only ' +
-      'with the logarithm of the fanout.',
+      'No, only twice as fast: 4 rounds instead of 8, for four times the messages per round. Each further peer ' +
+      'saves less.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
   show: ['stage', { kind: 'plot', plot: 'fanouts' }],

@@ -17,6 +17,7 @@ const TREE = { kind: 'tree', data: (/** @type {import('../types.js').Takes} */ {
 export default {
   id: 'whispers',
   minutes: 3,
+  nextControls: { actions: ['inject'] },
   terms: ['rumorMongering'],
   words: {
     name: 'Rumor mongering',

@@ -130,6 +130,7 @@ export function drawBeliefBadges(context, scene) {
     if (drawNote(context, scene, { key: `belief ${node}`, index: node - 1, forms, isBubble: true }))
       explained.add(node);
   }
+  if (view.badges === 'bubbles') return;
   for (let i = 0; i < frame.nodes; i += 1) {
     const counted = frame.dead[i] > 0 ? 'dead' : frame.suspect[i] > 0 ? 'suspect' : undefined;
     const doubt = frame.eyes ? DOUBTS[frame.sight[i]] : counted;

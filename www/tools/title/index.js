@@ -28,12 +28,13 @@ function offersChoice({ session }) {
  * @param {boolean} isOpen
  */
 function titleOf(app, isOpen) {
-  const { run, session, protocol } = app;
+  const { run, session, protocol, view } = app;
   const isExploring = session.isIn('lesson') && !session.modes.has('lesson');
   if (!run.shown || !(session.isIn('free') || isExploring)) return nothing;
   const { nodes, network } = run.shown;
   const shape = network ? ` · ${words.title.shapes[network.shape]}` : '';
-  const settings = isExploring || !showsSettings() ? [] : changedSettings(app);
+  // A task's run has the lesson's settings, most of which the lesson never taught.
+  const settings = isExploring || view.lesson.actions || !showsSettings() ? [] : changedSettings(app);
   const text = html`<span class="title-text"><b>${shortLabel(protocol)}</b> <span ?data-shape=${Boolean(shape)}>· ${words.nodes(nodes)}${shape}</span>
     ${settings.length > 0 ? html`<span class="changes" title=${settings.join(' · ')}>${abridged(settings)}</span>` : nothing}</span>`;
   if (!offersChoice(app)) return html`<p class=${isExploring ? 'in-lesson' : nothing}>${text}</p>`;

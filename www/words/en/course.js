@@ -27,7 +27,7 @@ export default {
 
   review: {
     title: 'Review',
-    hint: 'Open a lesson to see its question, the answer and the reason.',
+    hint: 'Open a lesson, and try its question before you unfold the answer.',
     missed: 'Predicted incorrectly',
     others: 'Other finished lessons',
     finished: 'Finished lessons',
@@ -35,7 +35,6 @@ export default {
     answer: 'Answer',
     withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (in the lesson: ${result})`,
     task: 'Task',
-    taskAnswer: 'Solution',
     replay: 'Play the lesson again',
   },
 
