@@ -66,6 +66,7 @@ export const PRESENTING = {
     keys: ['p'],
     needs: 'nothing',
     place: 'top',
+    name: ({ session }) => (session.modes.has('presenter') ? 'exitPresenter' : 'presenter'),
     act: (app) => setPresenting(app, !app.session.modes.has('presenter')),
   },
   /** A remote's start key. Once Present is on, it is the only key that is free to open What if. */

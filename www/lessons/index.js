@@ -62,7 +62,7 @@ export default (app) => {
           app.pool.prepare();
         },
       },
-      /** A real one, to play with. */
+      /** Opens a setup. It has no button, but a host page may press it. */
       system: { act: (_, /** @type {import('../engine/types.js').Setup} */ setup) => app.fresh(setup) },
       // A browser may block a window that does not open directly from the click.
       speaker: { needs: 'nothing', place: 'more', act: () => course.value?.speaker.focus() || openSpeakerWindow(app) },

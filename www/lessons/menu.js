@@ -9,7 +9,6 @@ import { presets } from './plans/plan.js';
 import { bookmark, finished, forgetProgress, upNext } from './progress.js';
 import { Review } from './review.js';
 import { way } from './strip.js';
-import { systems } from './systems.js';
 import { wordsOf } from './takes.js';
 
 /** @import { Lesson } from './types.js' */
@@ -55,7 +54,6 @@ export class Menu {
         return html`<section style="--rows: ${lessons.length + 2}"><h3>${picture}${say.groups[group]}</h3>
           <ul>${lessons.map((lesson) => this.#entry(lesson, done.has(lesson.id), lesson === next))}</ul></section>`;
       })}</main>
-      ${systems(this.#app, () => this.#dialog.close())}
       <footer>${tools}
         ${hasProgress ? way(say.forget, () => { forgetProgress(); this.#draw(); }, 'plain') : nothing}</footer>`;
     this.#dialog.render({ title: say.title, body });

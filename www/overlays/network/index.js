@@ -3,6 +3,7 @@ import { FATE, fateOf } from '../../engine/frame.js';
 import { commandAndSay } from '../../actions/cluster.js';
 import { everybody, primaries } from '../../actions/targets.js';
 import { namesOf } from '../../engine/acts.js';
+import { isHidden } from '../../session/allowed.js';
 import { sidesOf } from '../../stage/layout/sides.js';
 import { words } from '../../words/words.js';
 import { blockUdp, drawUdpLabel } from './blocked-udp.js';
@@ -87,6 +88,15 @@ async function cutLink(app, a, b, { isOneWay = false, message } = {}) {
 /** @type {(act: Action['act']) => Action} */
 const cutAction = (act) => ({ commands: true, allowedAs: 'partition', can: ({ run }) => run.shown.nodes > 1, act });
 
+/**
+ * Returns whether the button bar hides Partition, or shows Heal in its place. A link may leave out both.
+ * @param {App} app
+ */
+function lacksPartition({ run, session }) {
+  if (isHidden('deck') || isHidden('actions')) return false;
+  return Boolean(run.shown?.cut) || session.exercise.isUntouched || session.modes.has('lesson');
+}
+
 /** @type {import('../../app.js').Part} */
 export default () => ({
   stage: { walls: wallsOf, linkAt, below: [drawSplits], behind: [guardSplits], above: [drawUdpLabel] },
@@ -98,6 +108,12 @@ export default () => ({
       can: ({ run }) => run.shown.nodes > 1,
       name: ({ run }) => (run.shown?.cut ? 'heal' : 'partition'),
       act: (app) => (app.run.shown.cut ? heal(app) : split(app, bothSides(app))),
+    },
+    /** Unlike `partition`, it never heals. */
+    newPartition: {
+      ...cutAction((app) => split(app, bothSides(app))),
+      name: () => 'partition',
+      place: (app) => (lacksPartition(app) ? 'more' : undefined),
     },
     /** The others no longer hear the selected nodes, but these hear them. */
     oneWay: { keys: ['o'], commands: true, act: (app) => close(app, bothSides(app)) },

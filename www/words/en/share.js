@@ -108,6 +108,14 @@ export default {
     table: 'Metrics as CSV',
     log: 'Log as text',
   },
+  phones: {
+    about: 'Each phone runs a SWIM node in its browser, and your laptop relays the messages.',
+    steps: [
+      'Once, install the relay. This needs Rust and the source code. Run in its folder:',
+      'In class, start it:',
+      'Open the printed link on the projector. Students on the same network scan its QR code.',
+    ],
+  },
   link: {
     noRun: 'This link is invalid: it has no version number.',
     newer: (/** @type {number} */ version, /** @type {number} */ ours) =>
