@@ -64,6 +64,7 @@
     });
   }
 
+  /** @type {HTMLElement} */ (document.getElementById('slow-start')).textContent = 'Gossip Workshop is loading…';
   if (location.protocol === 'file:') standIn();
   else modules();
 })();

@@ -1,6 +1,6 @@
 // The script of the one-file page. It starts the engine and the page's code, which data blocks hold gzipped.
 
-import { checkBrowser, showStartupFailure, watchSecurityPolicy } from '../../www/ui/browser-support.js';
+import { checkBrowser, showLoading, showStartupFailure, watchSecurityPolicy } from '../../www/ui/browser-support.js';
 import { FileDrops } from '../../www/ui/file-drops.js';
 import { importChunk, packed } from './chunk-loader.js';
 
@@ -8,6 +8,7 @@ import { importChunk, packed } from './chunk-loader.js';
 
 async function load() {
   checkBrowser();
+  showLoading();
   watchSecurityPolicy();
   const drops = new FileDrops();
   // The worker starts while the data blocks are parsed, and compiles the engine while this thread compiles the page.

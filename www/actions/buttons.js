@@ -23,11 +23,11 @@ export function named(app, name) {
  * Returns an action's button. `text` replaces the label on screen, but screen readers still get the label.
  * @param {App} app
  * @param {ActionName} name
- * @param {{ look?: string, text?: unknown, args?: unknown[], hidden?: boolean, icon?: boolean }} [shape]
+ * @param {{ look?: string, text?: unknown, args?: unknown[], hidden?: boolean, icon?: boolean, label?: string }} [shape]
  */
-export function button(app, name, { look = '', text, args = [], hidden = false, icon = false } = {}) {
+export function button(app, name, { look = '', text, args = [], hidden = false, icon = false, label = named(app, name)[0] } = {}) {
   const { on, keys, icon: sign } = app.gate.actions[name];
-  const [label, help] = named(app, name);
+  const [, help] = named(app, name);
   const title = keys && isKeyEnabled(keys[0]) ? `${help} (${keySign(keys[0])})` : help;
   // An action without a name of its own goes by what stands on the button.
   const isNamed = label !== name;
@@ -42,9 +42,10 @@ export function button(app, name, { look = '', text, args = [], hidden = false, 
  * @param {App} app
  * @param {ActionName} name
  * @param {string} [look]
+ * @param {string} [label]
  */
-export function entry(app, name, look = '') {
+export function entry(app, name, look = '', label = named(app, name)[0]) {
   const { keys } = app.gate.actions[name];
   const key = keys && isKeyEnabled(keys[0]) ? html`<kbd aria-hidden="true">${keySign(keys[0])}</kbd>` : nothing;
-  return button(app, name, { look: `entry ${look}`, text: html`${named(app, name)[0]}${key}` });
+  return button(app, name, { look: `entry ${look}`, text: html`${label}${key}`, label });
 }

@@ -13,3 +13,15 @@ export function parseDuration(text) {
   if (!Object.hasOwn(UNIT_US, unit)) return Number.NaN;
   return Number(whole) * UNIT_US[unit] + Math.floor((Number(fraction) * UNIT_US[unit]) / 10 ** fraction.length);
 }
+
+/**
+ * Gives a bare number, or a range of two, the unit of the duration that it replaces. Returns other text unchanged.
+ * @param {string} text
+ * @param {string} previous Such as `1s` or `10ms..100ms`.
+ */
+export function withUnitOf(text, previous) {
+  const [, unit = ''] = /\d\s?([a-zµ]+)$/.exec(previous) ?? [];
+  const ends = text.trim().split(/\s*(?:–|-|\.\.)\s*/);
+  const isBare = Object.hasOwn(UNIT_US, unit) && ends.every((end) => /^\d*\.?\d+$/.test(end));
+  return isBare ? ends.map((end) => end + unit).join('..') : text;
+}

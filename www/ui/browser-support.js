@@ -34,6 +34,11 @@ export function checkBrowser({ isBundled = true } = {}) {
   if (missing.length > 0) throw new Error(`This browser lacks or has disabled ${missing.join(', ')}`);
 }
 
+/** Replaces the advice in index.html's notice about a slow start, which is wrong once a script runs. */
+export function showLoading() {
+  document.getElementById('slow-start')?.replaceChildren('Gossip Workshop is loading…');
+}
+
 /** Removes the notice that index.html shows if no script has run after a while. */
 export function dismissSlowStartNotice() {
   document.getElementById('slow-start')?.remove();

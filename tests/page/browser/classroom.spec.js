@@ -201,6 +201,7 @@ test('an error in the first script, or an incomplete download, shows a notice @d
   await page.setContent(whole.slice(0, whole.indexOf('<script>') + 100));
   await page.evaluate(() => document.getAnimations().map((animation) => animation.finish()));
   await expect(page.locator('#slow-start')).toBeVisible();
+  await expect(page.locator('#slow-start')).toContainText('has not started');
   await page.addInitScript(() => {
     window.matchMedia = () => {
       throw new Error('no media queries');
@@ -208,6 +209,16 @@ test('an error in the first script, or an incomplete download, shows a notice @d
   });
   await page.goto(BUILT_PAGE);
   await expect(page.getByRole('alert')).toContainText('no media queries');
+});
+
+test('a page whose script is running says only that it is loading', async ({ page }) => {
+  await page.addInitScript(() => {
+    Worker.prototype.postMessage = () => {};
+  });
+  for (const file of ['index.html', BUILT_PAGE]) {
+    await page.goto(file);
+    await expect(page.locator('#slow-start')).toHaveText('Gossip Workshop is loading…');
+  }
 });
 
 test('menus and settings work without popovers and Map.groupBy, as in Safari 16.4 @disk-only', async ({ page }) => {

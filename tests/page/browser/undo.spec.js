@@ -171,7 +171,7 @@ for (const key of ['Enter', 'Tab']) {
     await enter('loss', '30%');
     await expect(undo(page)).toHaveText('Undo: set loss 30%');
     await enter('nodes', '8');
-    await expectCaption(page, words.settings.waits);
+    await expect(page.getByRole('button', { name: words.actions.applySettings[0] })).toBeVisible();
     const before = { nodes: 12, commands: [expect.stringMatching(/kill 3$/), expect.stringMatching(/loss 30%$/)] };
     await expectSaved(page, before);
     await press(page, words.actions.newRun[0]);

@@ -48,7 +48,8 @@ test('what is refused is said at the field, what may change at once does, and th
     await expect(page.getByRole('heading', { level: 1 })).toContainText(words.cluster.killOne);
     await press(page, 'Kill');
     await field(page, 'Protocol').selectOption('rumor');
-    await expectCaption(page, words.settings.waits);
+    await press(page, words.actions.applySettings[0]);
+    await expect(page.locator('#title')).toContainText('Rumor mongering');
   });
 });
 

@@ -142,6 +142,75 @@ test('All settings folds its groups, marks a changed one, and unfolds a refusal'
   await click('.switch-settings');
 });
 
+async function enter(name, value) {
+  Object.assign(document.getElementById(`set-${name}`), { value }).dispatchEvent(new window.Event('change'));
+  await frame(0);
+}
+
+test('a bare number has the unit shown, and a button at the field starts the run that it needs', async () => {
+  await openWorkbench();
+  await click('.switch-settings');
+  await enter('latency', '20-40');
+  assert.equal(app.run.acts.at(-1).text, 'set latency 20ms..40ms');
+  await enter('interval', '2');
+  assert.equal(document.getElementById('set-interval').value, '2 s');
+  assert.equal(all('#side .error').map(textOf).join(''), '');
+  await click('.field:has(#set-interval) [data-action=applySettings]');
+  await frame(0);
+  assert.deepEqual([app.setup.knobs.interval, all('[data-action=applySettings]').length], ['2s', 0]);
+  await click('.switch-settings');
+});
+
+test('each entry under Actions has more than a word', async () => {
+  await openWorkbench();
+  await click('#details-tab-actions');
+  const labels = all('.action-list button').map((button) => button.getAttribute('aria-label'));
+  assert.ok(labels.length > 15);
+  assert.deepEqual(
+    labels.filter((label) => !label.includes(' ') || label === 'One way'),
+    [],
+  );
+  await click('#details-tab-events');
+});
+
+test('each selected tab controls a panel that it labels, and that Tab reaches if it begins with text', async () => {
+  await openWorkbench();
+  for (const tab of all('#views-tab-cluster, #details-tab-events')) {
+    const panel = document.getElementById(tab.getAttribute('aria-controls'));
+    assert.deepEqual([panel.getAttribute('role'), panel.getAttribute('aria-labelledby')], ['tabpanel', tab.id]);
+  }
+  assert.equal(document.getElementById('details-panel').getAttribute('tabindex'), '0');
+  await press('workbench');
+  await frame(0);
+  assert.deepEqual(all('#stage [role=tabpanel]'), []);
+});
+
+test('Back after the logo returns with the workbench', async () => {
+  await openWorkbench();
+  await click('#top .name');
+  await frame(0);
+  assert.equal(await onScreen(), '');
+  await press('goBack');
+  assert.equal(await onScreen(), 'workbench');
+  await press('newRun');
+  await press('workbench');
+  await press('goBack');
+  assert.equal(await onScreen(), '', 'a workbench that the user has closed stays closed');
+});
+
+test('Compare has no button that sorts, which would cover a stopwatch', async () => {
+  await press('closeWorkbench');
+  await open(scenario('protocol rumor; nodes 200; at 0s inject 1'));
+  await app.run.seek(60e6);
+  await frame(0);
+  assert.equal(all('.sorted button').length, 1);
+  app.session.modes.set('compare', true);
+  await frame(0);
+  const buttons = all('.sorted button').length;
+  app.session.modes.set('compare', false);
+  assert.equal(buttons, 0);
+});
+
 test('Why? on a dead node explains the first verdict about it', async () => {
   await open(scenario(SWIM));
   await press('closeWorkbench');

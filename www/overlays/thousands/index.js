@@ -106,8 +106,10 @@ export default (app) => {
       const open = isSorted() && alone;
       app.session.modes.set('sorted', open);
       host.classList.toggle('open', open);
+      // In Compare, the button would cover the right run's stopwatch.
+      const isOffered = alone && isDone(run.shown) && !app.session.modes.has('compare');
       if (open) paintPanel();
-      else render(alone && isDone(run.shown) ? button(app, 'sort', { look: 'primary' }) : nothing, host);
+      else render(isOffered ? button(app, 'sort', { look: 'primary' }) : nothing, host);
     },
     sentence: () => (isSorted() ? words.sorted.sentence : ''),
   };

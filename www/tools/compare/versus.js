@@ -1,4 +1,5 @@
 /** The dialog before two runs stand side by side: which one thing shall differ? */
+import { withUnitOf } from '../../engine/duration.js';
 import { Dialog } from '../../ui/dialog.js';
 import { el } from '../../ui/dom.js';
 import { asPercentage } from '../../ui/percentage.js';
@@ -97,8 +98,8 @@ export class Versus {
 
   async #submit() {
     const { setup, catalog } = this.#doors.current();
-    const { name, kind } = this.#chosen();
-    const text = this.#value.value.trim();
+    const { name, kind, value } = this.#chosen();
+    const text = withUnitOf(this.#value.value.trim(), value);
     const wanted = varied(setup, name, kind === 'share' ? asPercentage(text) : text, catalog);
     const navigation = this.#doors.navigation();
     // Another protocol may lack a command that was given, such as a lookup.

@@ -24,8 +24,10 @@ export function actionList(app) {
     if (name in TIME) return 'time';
     return (gate.actions[name].commands ?? name in CLUSTER) ? 'cluster' : 'view';
   });
+  /** @type {Record<string, string>} */
+  const labels = words.workbench.actionLabels;
   return GROUPS.filter((group) => groups.has(group)).map(
     (group) => html`<h3>${words.workbench.actionGroups[group]}</h3>
-      <div class="action-list">${groups.get(group)?.map((name) => entry(app, name))}</div>`,
+      <div class="action-list">${groups.get(group)?.map((name) => entry(app, name, '', labels[name]))}</div>`,
   );
 }

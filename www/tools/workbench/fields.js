@@ -1,4 +1,5 @@
 /** Settings as labeled fields. */
+import { withUnitOf } from '../../engine/duration.js';
 import { shapeOf } from '../../engine/network.js';
 import { isLocked } from '../../session/allowed.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
@@ -34,7 +35,7 @@ function textInput(field, change) {
   const input = html`<input type="text" id="${idOf(field)}" title=${help} ?disabled=${isDisabled(field)}
     .value=${readable(value, kind)} placeholder=${placeholder ?? nothing} autocomplete="off" spellcheck="false"
     aria-invalid=${problem !== ''} aria-describedby="${idOf(field)}-problem" @keydown=${onKey}
-    @change=${(/** @type {Event} */ event) => change(name, written(inputOf(event).value, kind))}>`;
+    @change=${(/** @type {Event} */ event) => change(name, written(withUnitOf(inputOf(event).value, value), kind))}>`;
   if (!field.steps && !['int', 'number', 'share'].includes(kind ?? '')) return input;
   const stepButton = (/** @type {number} */ direction, /** @type {string} */ sign) =>
     html`<button type="button" tabindex="-1" aria-hidden="true" @click=${() => step(direction)}
@@ -92,5 +93,5 @@ export function fieldOf(field, change) {
   if (field.isSegmented && field.choices.length > 0) return segments(field, change);
   return html`<div class="field">
     <label for="${idOf(field)}">${field.label}</label>${control(field, change)}
-    <span class="error" id="${idOf(field)}-problem">${field.problem || field.note}</span></div>`;
+    <span class="error" id="${idOf(field)}-problem">${field.problem}</span>${field.button ?? nothing}</div>`;
 }

@@ -4,7 +4,7 @@ import { csv, logText, textFile } from '../../ui/files.js';
 import { OnDemand } from '../../ui/on-demand.js';
 import { words } from '../../words/words.js';
 import { DEEDS, ownDeeds } from './deeds.js';
-import { isVisible, show, toggle, wasOpen } from './open.js';
+import { bringBack, isInUse, isVisible, setAside, toggle, wasOpen } from './open.js';
 import { Settings } from './settings.js';
 
 /** @import { App, Hooks } from '../../app.js' */
@@ -68,7 +68,7 @@ export default (app) => {
         on: isVisible,
         act: () => workbench.load().then(() => toggle(app)),
       },
-      closeWorkbench: { needs: 'nothing', act: () => show(app, false) },
+      closeWorkbench: { needs: 'nothing', act: () => setAside(app) },
       /** Looks inside the selected node, or at the followed message, which gets a caption even while this is closed. */
       inspect: {
         needs: 'picture',
@@ -91,9 +91,10 @@ export default (app) => {
       settings.forget();
       workbench.value?.opened();
     },
-    remember: () => ({ typedSeed: settings.typedSeed }),
-    recall({ typedSeed = '' }) {
+    remember: () => ({ typedSeed: settings.typedSeed, hasWorkbench: isInUse(app) }),
+    recall({ typedSeed = '', hasWorkbench = false }) {
       settings.typedSeed = typedSeed;
+      if (hasWorkbench) bringBack(app);
     },
     frame: () => workbench.value?.frame(),
     paint: () => workbench.value?.paint(),

@@ -5,6 +5,9 @@ import { browserStorage } from '../../ui/storage.js';
 
 const KEY = 'gossip-workshop.workbench';
 
+/** Whether the logo has closed the workbench, and the user has not opened or closed it since. */
+let isSetAside = false;
+
 /** @param {App} app */
 export const isOpen = (app) => app.session.modes.has('workbench');
 
@@ -16,6 +19,9 @@ export const isVisible = (app) => isOpen(app) && !app.session.modes.has('present
  * @param {App} app
  */
 export const isWaiting = (app) => app.session.modes.has('workbench-waits');
+
+/** @param {App} app */
+export const isInUse = (app) => isOpen(app) || isWaiting(app);
 
 /**
  * @param {App} app
@@ -33,7 +39,25 @@ export function show(app, open) {
   const { modes } = app.session;
   if (open && modes.has('presenter')) app.press('presenter');
   if (open && modes.has('what-if') && !modes.has('embed')) app.gate.now('closeWhatIf', { keepsRun: true, keepsFailure: true });
+  isSetAside = false;
   setState(app, open ? 'open' : 'closed');
+}
+
+/**
+ * Closes the workbench for the first screen.
+ * @param {App} app
+ */
+export function setAside(app) {
+  isSetAside ||= isInUse(app);
+  setState(app, 'closed');
+}
+
+/**
+ * Reopens a workbench that was set aside, because a run that had it is back.
+ * @param {App} app
+ */
+export function bringBack(app) {
+  if (isSetAside) setState(app, app.session.modes.has('what-if') ? 'waiting' : 'open');
 }
 
 /**
@@ -42,7 +66,7 @@ export function show(app, open) {
  * @param {boolean} isRoomTaken
  */
 export function takeTurns(app, isRoomTaken) {
-  if (isOpen(app) || isWaiting(app)) setState(app, isRoomTaken ? 'waiting' : 'open');
+  if (isInUse(app)) setState(app, isRoomTaken ? 'waiting' : 'open');
 }
 
 /** @param {App} app */

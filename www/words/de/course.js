@@ -27,7 +27,7 @@ export default {
   },
   review: {
     title: 'Rückblick',
-    hint: 'Öffne eine Lektion, um Frage, Antwort und Begründung zu sehen.',
+    hint: 'Öffne eine Lektion und versuch dich an der Frage, bevor du die Antwort aufklappst.',
     missed: 'Falsch vorhergesagt',
     others: 'Weitere abgeschlossene Lektionen',
     finished: 'Abgeschlossene Lektionen',
@@ -35,7 +35,6 @@ export default {
     answer: 'Antwort',
     withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (in der Lektion: ${result})`,
     task: 'Aufgabe',
-    taskAnswer: 'Lösung',
     replay: 'Lektion wiederholen',
   },
 

@@ -116,6 +116,14 @@ export default {
     table: 'Messwerte als CSV',
     log: 'Log als Text',
   },
+  phones: {
+    about: 'Auf jedem Handy läuft ein SWIM-Knoten im Browser, und dein Laptop leitet die Nachrichten weiter.',
+    steps: [
+      'Installiere einmalig den Vermittler. Dafür brauchst du Rust und den Quellcode. Führe in dessen Ordner aus:',
+      'Starte ihn im Unterricht:',
+      'Öffne den ausgegebenen Link am Beamer. Die Klasse scannt im selben Netz den QR-Code.',
+    ],
+  },
   link: {
     noRun: 'Dieser Link ist ungültig: Die Versionsnummer fehlt.',
     newer: (/** @type {number} */ version, /** @type {number} */ ours) =>

@@ -48,6 +48,12 @@ export default {
       time: 'Zeit',
       view: 'Ansicht',
     },
+    actionLabels: {
+      join: 'Einen Knoten dazuholen',
+      leave: 'Einen Knoten gehen lassen',
+      color: 'Färbung wechseln',
+      arrange: 'Anordnung wechseln',
+    },
     beliefs: 'Annahmen',
     statistics: 'Statistik',
     colors: 'Farben',
@@ -99,7 +105,6 @@ export default {
     seed: 'Gleiche Einstellungen, gleicher Seed, gleicher Lauf: Ereignis für Ereignis, auf jedem Rechner.',
     changed: (/** @type {number} */ number) => `${count(number)} geändert`,
     dice: 'Zufälliger Seed',
-    waits: 'Drück auf Neuer Lauf, um es zu sehen.',
     help: (
       /** @type {string} */ help,
       /** @type {string} */ usual,

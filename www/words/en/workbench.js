@@ -43,6 +43,13 @@ export default {
     mainSettings: 'Main settings',
     actions: 'Actions',
     actionGroups: { cluster: 'Cluster', time: 'Time', view: 'View' },
+    /** For actions whose own names are clear only on a node's card, or above a field. */
+    actionLabels: {
+      join: 'Make a node join',
+      leave: 'Make a node leave',
+      color: 'Change the coloring',
+      arrange: 'Change the layout',
+    },
     beliefs: 'Beliefs',
     statistics: 'Stats',
     colors: 'Colors',
@@ -90,7 +97,6 @@ export default {
     seed: 'The same settings and seed give the same run on any machine.',
     changed: (/** @type {number} */ number) => `${count(number)} changed`,
     dice: 'Random seed',
-    waits: 'Press New run to apply this change.',
     help: (
       /** @type {string} */ help,
       /** @type {string} */ usual,

@@ -27,7 +27,7 @@ export default {
   },
   review: {
     title: 'Repaso',
-    hint: 'Abre una lección para ver su pregunta, la respuesta y el motivo.',
+    hint: 'Abre una lección e intenta responder a su pregunta antes de desplegar la respuesta.',
     missed: 'Predicciones falladas',
     others: 'Otras lecciones terminadas',
     finished: 'Lecciones terminadas',
@@ -35,7 +35,6 @@ export default {
     answer: 'Respuesta',
     withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (en la lección: ${result})`,
     task: 'Tarea',
-    taskAnswer: 'Solución',
     replay: 'Repetir la lección',
   },
 

@@ -115,6 +115,14 @@ export default {
     table: 'Métricas como CSV',
     log: 'Registro como texto',
   },
+  phones: {
+    about: 'Cada móvil ejecuta un nodo SWIM en su navegador, y tu portátil reenvía los mensajes.',
+    steps: [
+      'Instala el repetidor una sola vez. Necesitas Rust y el código fuente. Ejecuta en su carpeta:',
+      'En clase, inícialo:',
+      'Abre en el proyector el enlace que imprime. La clase escanea su código QR desde la misma red.',
+    ],
+  },
   link: {
     noRun: 'Este enlace no es válido: falta el número de versión.',
     newer: (/** @type {number} */ version, /** @type {number} */ ours) =>

@@ -49,6 +49,12 @@ export default {
       time: 'Tiempo',
       view: 'Vista',
     },
+    actionLabels: {
+      join: 'Unir un nodo',
+      leave: 'Despedir un nodo',
+      color: 'Cambiar los colores',
+      arrange: 'Cambiar la disposición',
+    },
     beliefs: 'Creencias',
     statistics: 'Cifras',
     colors: 'Colores',
@@ -98,7 +104,6 @@ export default {
     seed: 'Los mismos ajustes y la misma semilla dan la misma prueba: suceso a suceso, en cualquier máquina.',
     changed: (/** @type {number} */ number) => plural(number, { one: '# cambiado', other: '# cambiados' }),
     dice: 'Semilla aleatoria',
-    waits: 'Pulsa Prueba nueva para verlo.',
     help: (
       /** @type {string} */ help,
       /** @type {string} */ usual,

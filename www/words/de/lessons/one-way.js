@@ -49,5 +49,5 @@ export default {
     'erklärt einen gesunden für tot. Lifeguard, das Consul nutzt, wartet deshalb bei unbestätigtem Verdacht länger.',
   next: 'Knoten 4 ist blockiert und gilt als tot. Drück auf Verbinden: Bringt ihn das zurück?',
   nextAnswer:
-    'Nein. Knoten 4 und die anderen haben sich gegenseitig für tot erklärt. Tote Knoten prüft niemand, also muss er neu beitreten.',
+    'Nein. Knoten 4 und die anderen haben sich gegenseitig für tot erklärt. Tote Knoten prüft niemand, also muss er neu beitreten. Serf und Consul versuchen das von selbst.',
 };

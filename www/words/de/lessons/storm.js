@@ -15,8 +15,8 @@ export default {
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere den gesunden Server, abgestürzt zu sein.',
     guess: 'Server 1 reiht einen Widerspruch ein: „Ich lebe.“ Nach etwa 6 s Verdacht gilt er als tot.',
     dead: [
-      'Der Widerspruch kriecht durch die Schlange. Jeder Knoten hat eine; gezeigt wird nur diese.',
-      'Der Widerspruch kommt zu spät. Verdacht trifft auch Neugestartete: Gossip füllt ihre Schlangen.',
+      'Der Widerspruch kriecht durch die Schlange.',
+      'Der Widerspruch kommt zu spät: Andere Knoten haben den gesunden Server für tot erklärt.',
     ],
     loop: [
       'Endlich geht der Widerspruch hinaus, doch dahinter füllt Gossip über Verdacht die Schlange.',

@@ -49,5 +49,5 @@ export default {
     'uno sano. Por eso Lifeguard, que Consul usa, espera más ante una sospecha sin confirmar.',
   next: 'El nodo 4 está bloqueado y lo dan por muerto. Pulsa Reconectar: ¿basta para que vuelva?',
   nextAnswer:
-    'No. El nodo 4 y los demás se han declarado muertos mutuamente, y nadie sondea a un nodo muerto, así que tiene que volver a unirse.',
+    'No. El nodo 4 y los demás se han declarado muertos mutuamente, y nadie sondea a un nodo muerto, así que tiene que volver a unirse. Serf y Consul lo reintentan solos.',
 };

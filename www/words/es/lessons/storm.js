@@ -15,8 +15,8 @@ export default {
     suspect: 'Sin un ack a tiempo, otros nodos sospechan que el servidor sano se ha caído.',
     guess: 'El servidor 1 encola una refutación: «Sigo vivo». Tras unos 6 s de sospecha, lo dan por muerto.',
     dead: [
-      'La refutación avanza despacio por la cola. Cada nodo tiene una, pero solo se dibuja esta.',
-      'La refutación llega tarde. También se sospecha de los reiniciados: el gossip llena sus colas.',
+      'La refutación avanza despacio por la cola.',
+      'La refutación llega tarde: otros nodos ya han declarado muerto al servidor sano.',
     ],
     loop: [
       'La refutación sale por fin, mientras el gossip de sospechas llena la cola tras ella.',
