@@ -25,7 +25,11 @@ export function named(app, name) {
  * @param {ActionName} name
  * @param {{ look?: string, text?: unknown, args?: unknown[], hidden?: boolean, icon?: boolean, label?: string }} [shape]
  */
-export function button(app, name, { look = '', text, args = [], hidden = false, icon = false, label = named(app, name)[0] } = {}) {
+export function button(
+  app,
+  name,
+  { look = '', text, args = [], hidden = false, icon = false, label = named(app, name)[0] } = {},
+) {
   const { on, keys, icon: sign } = app.gate.actions[name];
   const [, help] = named(app, name);
   const title = keys && isKeyEnabled(keys[0]) ? `${help} (${keySign(keys[0])})` : help;

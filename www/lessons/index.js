@@ -62,7 +62,7 @@ export default (app) => {
           app.pool.prepare();
         },
       },
-      /** Opens a setup. It has no button, but a host page may press it. */
+      /** Opens a setup. No button does so any more, but released actions stay. */
       system: { act: (_, /** @type {import('../engine/types.js').Setup} */ setup) => app.fresh(setup) },
       // A browser may block a window that does not open directly from the click.
       speaker: { needs: 'nothing', place: 'more', act: () => course.value?.speaker.focus() || openSpeakerWindow(app) },

@@ -54,8 +54,12 @@ test('a student continues on the next visit, has the wrong prediction explained,
   await expect(page.locator('#review h3')).toHaveText([words.review.missed, words.review.others]);
   await page.locator('#review summary').first().click();
   const entry = page.locator('#review details').first();
-  for (const text of [question, options.some, options.few, '71% of 2,000 runs'])
-    await expect(entry).toContainText(text);
+  await expect(entry.getByText(question)).toBeVisible();
+  await expect(entry.locator('dl')).toBeHidden();
+  await expect(entry.getByText(lessonOf('four-nodes').words.nextAnswer)).toBeHidden();
+  await entry.getByText(words.lesson.showAnswer).first().click();
+  await expect(entry.locator('dl')).toBeVisible();
+  for (const text of [options.some, options.few, '71% of 2,000 runs']) await expect(entry).toContainText(text);
   await expectAccessible(page);
   await page.keyboard.press('Escape');
   await press(page, words.course.forget);

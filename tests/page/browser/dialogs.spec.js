@@ -34,6 +34,7 @@ const DIALOGS = {
     await page.evaluate(() => localStorage.setItem('gossip-workshop.lessons', 'four-nodes swim'));
     await fromLessons(page, text.review?.title ?? words.review.title);
     await page.locator('#review summary').first().click();
+    await page.locator('#review .solution summary').first().click();
     await page.locator('#review dl').waitFor();
   },
   planner: (page, text) => fromLessons(page, text.plans.title),

@@ -78,6 +78,25 @@ test('“Your turn” continues the run with the task on screen, one press befor
   await page.locator('.lesson[data-step="restart-node-3/1"]').waitFor();
 });
 
+test('the first task shows all five results beside its open answer', async ({ page }) => {
+  await openLastStep(page, 'four-nodes');
+  await press(page, words.lesson.playOn);
+  await press(page, words.lesson.showAnswer);
+  for (const key of '>>') await page.keyboard.press(key);
+  const results = page.locator('.story > ol > li > button b');
+  for (let count = 0; count < 5; count++) {
+    await press(page, words.actions.inject[0]);
+    await expect(results.nth(count)).toContainText('all 4 in');
+  }
+  for (const [width, height] of [
+    [1366, 768],
+    [1093, 500],
+  ]) {
+    await page.setViewportSize({ width, height });
+    for (const result of await results.all()) await expect(result).toBeInViewport({ ratio: 0.95 });
+  }
+});
+
 test('free play suggests no next action until the task is left', async ({ page }) => {
   const proposed = page.locator('#deck .proposed');
   await openLastStep(page, 'partners');
@@ -105,6 +124,7 @@ test('a caption says “You” only about what the user did', async ({ page }) =
   await openLastStep(page, 'split-and-heal');
   await press(page, words.lesson.playOn);
   // This raises no question, so the one about the lesson's last action stays on the stage.
+  await press(page, words.top.more);
   await press(page, words.actions.antiEntropy[0]);
   await expectCaption(page, words.did.antiEntropy(false));
   await afterCaption(page, (options) => expect(page.locator('#sentence')).toContainText(words.values.sushi, options));
@@ -116,6 +136,7 @@ test('a caption says “You” only about what the user did', async ({ page }) =
 test('a reload does not turn the lesson’s actions into the user’s', async ({ page }) => {
   await openLastStep(page, 'split-and-heal');
   await press(page, words.lesson.playOn);
+  await press(page, words.top.more);
   await press(page, words.actions.antiEntropy[0]);
   await expectCaption(page, words.did.antiEntropy(false));
   await page.reload();

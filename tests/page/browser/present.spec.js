@@ -46,7 +46,7 @@ test('presenting, the sentence stands on top and a remote runs the show @journey
   await page.keyboard.press(' ');
   await expect(button(page, 'Pause')).toBeVisible();
   await page.mouse.move(960, 5);
-  await press(page, 'Presenter');
+  await press(page, 'Exit Present');
   await expect(page.locator('html')).not.toHaveAttribute('data-presenter');
 });
 

@@ -20,7 +20,8 @@ export class Phones {
   #draw() {
     const say = words.phones;
     const steps = say.steps.map(
-      (text, step) => html`<li><p id="phones-step-${step}">${text}</p>${COMMANDS[step] ? this.#command(step) : nothing}</li>`,
+      (text, step) =>
+        html`<li><p id="phones-step-${step}">${text}</p>${COMMANDS[step] ? this.#command(step) : nothing}</li>`,
     );
     const body = html`<p>${say.about}</p><ol>${steps}</ol><p class="hint">${words.classroom.nobody}</p>`;
     this.#dialog.render({ title: words.actions.phones[0], body });

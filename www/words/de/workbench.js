@@ -53,6 +53,7 @@ export default {
       leave: 'Einen Knoten gehen lassen',
       color: 'Färbung wechseln',
       arrange: 'Anordnung wechseln',
+      why: 'Zustand eines Knotens erklären',
     },
     beliefs: 'Annahmen',
     statistics: 'Statistik',

@@ -49,6 +49,7 @@ export default {
       leave: 'Make a node leave',
       color: 'Change the coloring',
       arrange: 'Change the layout',
+      why: 'Explain a node’s state',
     },
     beliefs: 'Beliefs',
     statistics: 'Stats',

@@ -54,6 +54,7 @@ export default {
       leave: 'Despedir un nodo',
       color: 'Cambiar los colores',
       arrange: 'Cambiar la disposición',
+      why: 'Explicar el estado de un nodo',
     },
     beliefs: 'Creencias',
     statistics: 'Cifras',

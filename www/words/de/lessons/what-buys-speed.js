@@ -47,5 +47,5 @@ export default {
   },
   next: 'Zieh den Regler auf 12, das Vierfache von Fanout 3. Geht es viermal so schnell?',
   nextAnswer:
-    'Nein, nur doppelt so schnell: 4 statt 8 Runden, bei viermal so vielen Nachrichten pro Runde. Jeder weitere Partner spart weniger.',
+    'Nein, nur doppelt so schnell: 4 statt 8 Runden, bei viermal so vielen Nachrichten pro Runde. Jeder weitere Empfänger spart weniger.',
 };

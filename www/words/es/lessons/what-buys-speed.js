@@ -47,5 +47,5 @@ export default {
   },
   next: 'Lleva el deslizador a 12, el cuádruple del fanout 3. ¿Es cuatro veces más rápido?',
   nextAnswer:
-    'No, solo el doble: 4 rondas en vez de 8, con el cuádruple de mensajes por ronda. Cada vecino adicional ahorra menos.',
+    'No, solo el doble: 4 rondas en vez de 8, con el cuádruple de mensajes por ronda. Cada destinatario adicional ahorra menos.',
 };
