@@ -3,6 +3,7 @@ import words from '../../../www/words/en.js';
 import { afterCaption, resumeClock, stepUntil } from './clock.js';
 import { expect, expectAccessible, expectCaption, press, status, test } from './fixtures.js';
 import { finishStep, lessonOf, settled, stepOf } from './lesson.js';
+import { recordCanvasText } from './text-boxes.js';
 
 const [MOUSE, TOUCH] = [0, 1];
 
@@ -24,6 +25,32 @@ test.describe('on a phone', () => {
     await openLastStep(page, 'swim');
     await press(page, words.lesson.playOn);
     await expect(page.locator('#sentence')).toHaveText(taskOf('swim', TOUCH));
+  });
+
+  test('no label covers a node in Dynamo’s task', async ({ page }) => {
+    await page.addInitScript(recordCanvasText);
+    await openLastStep(page, 'dynamo');
+    await press(page, words.lesson.playOn);
+    await expect(page.locator('#sentence')).toHaveText(taskOf('dynamo', TOUCH));
+    await page.getByRole('button', { name: /^Node 3,/ }).click();
+    await page.getByRole('button', { name: /^Node 1,/ }).click({ button: 'right' });
+    await press(page, 'Add to cart');
+    const labelsAndDiscs = () =>
+      page.locator('#stage').evaluate((stage) => {
+        const { x, y } = stage.getBoundingClientRect();
+        const texts = [...stage.querySelectorAll('canvas')].flatMap((canvas) => canvas.texts ?? []);
+        const boxes = [...stage.querySelectorAll('.handle')].map((handle) => handle.getBoundingClientRect());
+        return {
+          labels: texts.filter(({ text }) => /[a-z]/.test(text)),
+          discs: boxes.map(({ left, top, width }) => [left - x + width / 2, top - y + width / 2, width / 2]),
+        };
+      });
+    await expect.poll(async () => (await labelsAndDiscs()).labels.map(({ text }) => text)).toContain('has a hint');
+    const { labels, discs } = await labelsAndDiscs();
+    const covers = ({ left, right, top, bottom }, [x, y, radius]) =>
+      Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom)) < radius;
+    expect(discs).toHaveLength(8);
+    expect(labels.filter((label) => discs.some((disc) => covers(label, disc)))).toEqual([]);
   });
 
   test('a new term explains itself by tap, hover and keyboard, except in Present', async ({ page }) => {
