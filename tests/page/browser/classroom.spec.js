@@ -211,14 +211,12 @@ test('an error in the first script, or an incomplete download, shows a notice @d
   await expect(page.getByRole('alert')).toContainText('no media queries');
 });
 
-test('a page whose script is running says only that it is loading', async ({ page }) => {
+test('a page whose script is running says only that it is loading @disk @modules', async ({ page }) => {
   await page.addInitScript(() => {
     Worker.prototype.postMessage = () => {};
   });
-  for (const file of ['index.html', BUILT_PAGE]) {
-    await page.goto(file);
-    await expect(page.locator('#slow-start')).toHaveText('Gossip Workshop is loading…');
-  }
+  await page.goto('index.html');
+  await expect(page.locator('#slow-start')).toHaveText('Gossip Workshop is loading…');
 });
 
 test('menus and settings work without popovers and Map.groupBy, as in Safari 16.4 @disk-only', async ({ page }) => {

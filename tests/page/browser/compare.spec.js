@@ -13,6 +13,8 @@ test('fanout 1 against fanout 5: same start, same actions, one clock @journey', 
   await openRun(page, 'protocol rumor\nnodes 100\nseed 1\nat 0s inject 1 pizza');
   await page.keyboard.press('v');
   const dialog = page.getByRole('dialog', { name: words.compare.title });
+  // The left value cannot be changed, so it must not look like a field.
+  await expect(dialog.locator('.left-value')).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
   await dialog.getByLabel(words.compare.right).fill('0');
   await press(page, words.compare.both);
   await expect(dialog.getByLabel(words.compare.right)).toHaveAccessibleDescription(/1 to 16/);

@@ -51,3 +51,13 @@ test('an old run whose TCP ignores its loss offers an update, and Back returns t
   await expect(status(page)).toContainText('of 8 ');
   await expect(notice).toBeHidden();
 });
+
+test('?only=partition allows Partition in the bar and under More, and Heal', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 6\nat 0s cut 1 | 2', '?only=partition');
+  await press(page, words.top.more);
+  await press(page.locator('#more'), words.actions.partition[0]);
+  await expect(page.getByRole('button', { name: /^Undo: (partition|split)/ })).toBeVisible();
+  await press(page, words.actions.heal[0]);
+  await press(page, words.actions.partition[0]);
+  await expect(page.locator('#deck [data-action=partition]')).toHaveText(words.actions.heal[0]);
+});

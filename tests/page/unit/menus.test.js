@@ -37,7 +37,7 @@ test('Partition is under More on the first screen, and after a link was cut', as
 test('More and Share lead to three steps for phones, with the manual’s commands', async () => {
   const manual = readFileSync(new URL('../../../docs/real-nodes.md', import.meta.url), 'utf8');
   await frame(0);
-  assert.ok(all('#more [data-action=phones]').length === 1);
+  assert.ok(buttonIn('#more', words.actions.phones[0]));
   await app.press('phones');
   const commands = all('#phones input').map(({ value }) => value);
   assert.deepEqual([all('#phones li').length, commands.length], [3, 2]);
