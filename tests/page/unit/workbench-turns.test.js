@@ -148,7 +148,7 @@ async function enter(name, value) {
 }
 
 test('a bare number has the unit shown, and a button at the field starts the run that it needs', async () => {
-  await openWorkbench();
+  await openWorkbench('protocol rumor; nodes 6; at 0s kill 3');
   await click('.switch-settings');
   await enter('latency', '20-40');
   assert.equal(app.run.acts.at(-1).text, 'set latency 20ms..40ms');

@@ -25,6 +25,12 @@ const CURVE = Object.freeze({ width: 460, height: 380, points: 90 });
 /** Everybody who lives has heard. @param {Frame} frame */
 const isDone = ({ nodes, updates, knows, up }) => nodes >= MANY && updates > 0 && knows === up && up > 0;
 
+/**
+ * In Compare, the button would cover the right run's stopwatch.
+ * @param {import('../../app.js').App} app
+ */
+const offersSort = ({ run, session }) => isDone(run.shown) && !session.modes.has('compare');
+
 /** When the nodes heard, in order of time. @param {Frame} frame */
 function hearingsOf({ state, heard_at: at }) {
   return at.filter((_, i) => (state[i] & NODE.KNOWS) !== 0).sort();
@@ -106,10 +112,8 @@ export default (app) => {
       const open = isSorted() && alone;
       app.session.modes.set('sorted', open);
       host.classList.toggle('open', open);
-      // In Compare, the button would cover the right run's stopwatch.
-      const isOffered = alone && isDone(run.shown) && !app.session.modes.has('compare');
       if (open) paintPanel();
-      else render(isOffered ? button(app, 'sort', { look: 'primary' }) : nothing, host);
+      else render(alone && offersSort(app) ? button(app, 'sort', { look: 'primary' }) : nothing, host);
     },
     sentence: () => (isSorted() ? words.sorted.sentence : ''),
   };
