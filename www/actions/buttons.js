@@ -23,7 +23,8 @@ export function named(app, name) {
  * Returns an action's button. `text` replaces the label on screen, but screen readers still get the label.
  * @param {App} app
  * @param {ActionName} name
- * @param {{ look?: string, text?: unknown, args?: unknown[], hidden?: boolean, icon?: boolean, label?: string }} [shape]
+ * @param {{ look?: string, text?: unknown, args?: unknown[], hidden?: boolean, icon?: boolean,
+ *   label?: string }} [shape]
  */
 export function button(
   app,

@@ -89,11 +89,14 @@ export class Gate {
     return place === 'deck' && kept && !kept.includes(name) ? 'more' : place;
   }
 
-  /** The only buttons that a lesson's task leaves in the bar, or null. Without More, the bar must keep them all. */
+  /**
+   * The only buttons that a lesson's task leaves in the bar, or null. None moves if the page has no More, or if its
+   * link hides them.
+   */
   get taskButtons() {
     const { view, session } = this.#app;
-    const hasMore = !session.modes.has('embed') && !isHidden('top');
-    return view.lesson.actions && hasMore ? ['play', ...view.lesson.actions] : null;
+    const canMove = !session.modes.has('embed') && !['top', 'deck', 'actions'].some(isHidden);
+    return view.lesson.actions && canMove ? ['play', ...view.lesson.actions] : null;
   }
 
   /**

@@ -29,6 +29,7 @@ const DIALOGS = {
   help: (page) => page.keyboard.press('?'),
   share: (page) => page.keyboard.press('l'),
   glossary: (page) => fromMore(page, 'glossary'),
+  phones: (page) => fromMore(page, 'phones'),
   course: (page) => page.keyboard.press('m'),
   async review(page, text) {
     await page.evaluate(() => localStorage.setItem('gossip-workshop.lessons', 'four-nodes swim'));

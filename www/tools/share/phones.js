@@ -38,8 +38,9 @@ export class Phones {
       this.#draw();
       this.#dialog.announce(copied);
     };
+    const label = command === this.#copied ? copied : copyCommand;
     return html`<div class="group fields">
       <div class="field"><input type="text" readonly aria-labelledby="phones-step-${step}" .value=${command}></div>
-      <button type="button" class="button" @click=${copy}>${command === this.#copied ? copied : copyCommand}</button></div>`;
+      <button type="button" class="button" @click=${copy}>${label}</button></div>`;
   }
 }
