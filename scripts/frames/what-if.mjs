@@ -1,4 +1,5 @@
-// Times What if, from an accepted offer or a change until the new run plays and until its caption states the result.
+// Times What if, from a change until the new run plays and until its caption states the result.
+import { chooseSetting } from '../../tests/page/browser/what-if.js';
 import { median, quantile } from './measure.mjs';
 
 /** The budgets are for the first size. At the second, the panel must show its progress while the class waits. */
@@ -10,7 +11,7 @@ const LONG_CAPTION_BUDGET_MS = 3000;
 const LONG_RUNS = ['redis', 'cassandra', 'riak'];
 /** Each is timed in a new page, so that no run comes from the cache. */
 const SEEDS = [1, 101, 201];
-/** For each protocol, a setting and another value for it, as the row shows it. */
+/** For each protocol, a setting and another value for it, as its control shows it. */
 const CHANGES = {
   rumor: ['fanout', '3'],
   'anti-entropy': ['mode', 'push'],
@@ -19,7 +20,7 @@ const CHANGES = {
   'push-sum': ['loss', '30%'],
   heartbeat: ['timeout', '2s'],
   heartbeats: ['timeout', '10s'],
-  swim: ['suspicion', 'Off'],
+  swim: ['detector', 'plain'],
   serf: ['profile', 'local'],
   consul: ['servers', '5'],
   redis: ['node-timeout', '2s'],
@@ -29,11 +30,11 @@ const CHANGES = {
 };
 
 /**
- * Runs in the page. Sets the latency, or without one accepts the offer, and asks for the results as soon as the replay
- * plays. Returns the milliseconds until the frame after each, the intervals between frames, and the number of seeds.
- * @param {string} latency
+ * Runs in the page. Changes the chosen setting, and asks for the results as soon as the replay plays. Returns the
+ * milliseconds until the frame after each, the intervals between frames, and the number of seeds.
+ * @param {string[]} change
  */
-async function timeAnswer(latency) {
+async function timeAnswer([name, value]) {
   const find = (/** @type {string} */ selector) => /** @type {HTMLInputElement} */ (document.querySelector(selector));
   const caption = () => find('#sentence').textContent ?? '';
   const start = performance.now();
@@ -48,13 +49,17 @@ async function timeAnswer(latency) {
     }
     return performance.now() - start;
   };
-  if (latency) {
-    find('#what-if-latency').value = latency;
-    find('#what-if-latency').dispatchEvent(new Event('change'));
-  } else find('[data-action=acceptOffer]')?.click();
-  const isOpen = () => (latency ? find('.changed #what-if-latency') : !find('#what-if-panel .offer'));
+  const field = find(`#what-if-${name}`);
+  if (field) {
+    field.value = value;
+    field.dispatchEvent(new Event('change'));
+  } else {
+    const segments = [...document.querySelectorAll('#what-if .segments label')];
+    const segment = segments.find((label) => label.textContent === value);
+    segment?.querySelector('input')?.click();
+  }
   // The step button is reserved while the run plays.
-  const replay = await waitUntil(() => isOpen() && find('#deck [data-action=step].reserved'));
+  const replay = await waitUntil(() => find('#what-if .changed') && find('#deck [data-action=step].reserved'));
   const result = await waitUntil(() => {
     find('[data-action=revealResults]')?.click();
     return find('#what-if-panel[aria-busy=false] .basis') && /^(With|One run with) /.test(caption());
@@ -64,23 +69,19 @@ async function timeAnswer(latency) {
 }
 
 /**
- * Changes a setting in a run without commands, and times the offer that follows, and then a change of the latency.
+ * Changes a setting in a run without commands, which plays the setting's own experiment, and then the latency.
  * @param {import('@playwright/test').Page} page
  * @param {string[]} change
  */
-async function timeAnswers(page, [name, value]) {
+async function timeAnswers(page, change) {
   await page.locator('#deck [data-action=whatIf]').click();
-  await page.locator('#what-if-panel :is(.pairs, .offer)').first().waitFor();
-  const field = page.locator(`#what-if-${name}`);
-  if (await field.isVisible()) await field.fill(value).then(() => field.press('Enter'));
-  else await page.locator(`fieldset:has([name=what-if-${name}])`).getByLabel(value, { exact: true }).click();
-  await page.locator('#what-if .changed').waitFor();
   const answers = [];
-  for (const latency of ['', '20ms']) {
+  for (const [name, value] of [change, ['latency', '20ms']]) {
+    await chooseSetting(page, name);
     await page.waitForTimeout(500);
-    // Push-sum has something to measure from the start.
-    const isPossible = latency || (await page.locator('#what-if-panel .offer').isVisible());
-    if (isPossible) answers.push(await page.evaluate(timeAnswer, latency));
+    // Synchronous rounds have no latency.
+    const isIgnored = await page.locator('#what-if .control input[type=text]:disabled').isVisible();
+    if (!isIgnored) answers.push(await page.evaluate(timeAnswer, [name, value]));
   }
   return answers;
 }
@@ -121,7 +122,7 @@ function print(protocol, nodes, answers) {
  * @param {string} address
  */
 export async function reportWhatIf(browser, screen, address) {
-  console.log(`\nWhat if, from an offer or a change until the replay and the caption. Goals at ${SIZES[0]} nodes:`);
+  console.log(`\nWhat if, from a change until the replay and the caption. Goals at ${SIZES[0]} nodes:`);
   console.log(
     `${REPLAY_BUDGET_MS} ms and ${CAPTION_BUDGET_MS} ms (${LONG_RUNS.join(', ')}: ${LONG_CAPTION_BUDGET_MS} ms)`,
   );

@@ -23,16 +23,14 @@ for (const [mode, query] of [
     await click(title);
     await click(button('Anti-entropy', page.getByRole('dialog')));
     await click(button(words.actions.whatIf[0]));
+    await click(page.locator('[data-setting=merge]'));
     const rule = page.locator('#what-if-merge');
     await expect(rule).toBeInViewport();
     // A native menu takes one click to open, and one to choose.
-    await rule.selectOption('union');
     clicks += 2;
-    const offer = button(words.whatIf.schedules['concurrent-writes']());
-    await expect(offer).toBeVisible();
     await stepUntil(
       page,
-      () => click(offer),
+      () => rule.selectOption('union'),
       async () => expect(await caption.innerText()).toBe(words.whatIf.wroteAtOnce([1, 4], ['A', 'B'])),
     );
     expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
@@ -40,7 +38,7 @@ for (const [mode, query] of [
 
     // The results appear only when the run on stage has played to its end.
     await resumeClock(page);
-    await expect(page.locator('[data-measure=lost-writes] dd')).toHaveText('50% → 0%');
+    await expect(page.locator('[data-measure=lost-writes] dd')).toHaveText(`50% → 0% ${words.whatIf.gain}`);
     await expect(caption).toContainText(words.whatIf.measures.bytes.more);
     await expect(status(page)).toContainText('4 of 4 know');
   });

@@ -1,27 +1,31 @@
 // A lecturer asks whether a protocol can ever go wrong, watches the answer, and comes back.
 import { words } from '../../../www/words/words.js';
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { raiseSetting } from './what-if.js';
 
 const say = words.findFailure;
 const label = (action) => words.actions[action][0];
+const boxOf = (page, action) => page.locator(`.find-failure [data-action=${action}]`).boundingBox();
 
 test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
   test.slow();
   const panel = page.getByRole('region', { name: label('findFailure') });
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 2');
-  await press(page, label('whatIf'));
-  // What if's rows are still arriving, and may move the link from under a pointer.
-  await page.getByRole('button', { name: label('findFailure'), exact: true }).press('Enter');
+  await press(page, words.top.more);
+  await press(page, label('findFailure'));
   for (const kind of ['partition', 'loss', 'pause']) await panel.getByLabel(say.faults[kind]).uncheck();
+  const [search, close] = [await boxOf(page, 'startSearch'), await boxOf(page, 'closeSearch')];
 
   await press(page, label('startSearch'));
   await expect(panel.getByRole('progressbar')).toBeVisible();
+  expect(await boxOf(page, 'cancelSearch')).toEqual(search);
   await press(page, label('cancelSearch'));
   await expect(panel.getByRole('progressbar')).toHaveCount(0);
 
   await press(page, label('startSearch'));
   await expect(panel.getByRole('status')).toHaveText(say.nothing(1000, ['crash']), { timeout: 60_000 });
   await expect(panel.getByRole('button', { name: say.searchWith(['partition', 'loss', 'pause']) })).toBeVisible();
+  expect(await boxOf(page, 'startSearch')).toMatchObject({ x: search.x, y: search.y });
 
   await panel.getByLabel(say.faults.pause).check();
   await press(page, label('startSearch'));
@@ -32,6 +36,9 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
   // The run has paused there.
   await expect(panel.locator('[aria-current=true]')).toHaveText(violation);
   await expect(status(page)).toContainText('5 of 5');
+  expect(await boxOf(page, 'closeSearch')).toEqual(close);
+  // A click that was meant for Cancel must not leave the failure.
+  expect((await boxOf(page, 'leaveFailure')).x).toBeGreaterThan(search.x + search.width);
 
   await test.step('a link and a reload keep the explanation', async () => {
     const steps = await panel.getByRole('listitem').allTextContents();
@@ -50,4 +57,17 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
   await press(page, label('leaveFailure'));
   await expect(status(page)).toContainText('4 of 5');
   await expect(panel.getByLabel(say.faults.pause)).toBeChecked();
+  expect(await boxOf(page, 'startSearch')).toEqual(search);
+});
+
+test('a click in Details opens the search while results still arrive, and Close returns to them', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 2');
+  await press(page, label('whatIf'));
+  await raiseSetting(page, 'loss');
+  await press(page, label('resultDetails'));
+  await press(page.getByRole('region', { name: label('resultDetails') }), label('findFailure'));
+  await expect(page.getByRole('button', { name: label('startSearch'), exact: true })).toBeVisible();
+  await expect(page.locator('#stage')).toBeVisible();
+  await press(page, label('closeSearch'));
+  await expect(page.locator('#what-if-panel .change .new')).toHaveText('10%');
 });

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { link } from '../../../www/words/en/network.js';
 import words from '../../../www/words/en.js';
+import { raiseSetting } from './what-if.js';
 
 /** @import { Page, Locator } from '@playwright/test' */
 /**
@@ -75,14 +76,12 @@ export const GUIDE = [
       await press(page, /^Inject/);
       await expectSpreadInAbout(page, 18);
       await press(page, /^What if/);
-      const fanout = page.locator('#what-if-fanout');
       const numbers = page.getByRole('region', { name: words.whatIf.results }).locator('.pairs');
-      await fanout.locator('..').getByText('+').click();
+      await raiseSetting(page, 'fanout');
       await eventually(numbers).toHaveText(/^[^?]*→[^?]*$/);
       await takePicture();
-      await fanout.locator('..').getByText('−').click();
-      await eventually(page.locator('#title')).not.toContainText('fanout');
       await press(page, /^What if/);
+      await eventually(page.locator('#title')).not.toContainText('fanout');
       await eventually(numbers).toBeHidden();
     },
   },

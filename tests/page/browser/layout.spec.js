@@ -4,6 +4,7 @@ import { expect, linkTo, press, status, test } from './fixtures.js';
 import { projectorFaults } from './projector-faults.js';
 import { variant } from './sampling.js';
 import { textFaults } from './text-boxes.js';
+import { raiseSetting, showResults } from './what-if.js';
 
 const SIZES = [[1024, 768], [1366, 768], [1920, 1080]];
 
@@ -14,7 +15,7 @@ const faults = () => {
     const { left, top, right, bottom } = element.getBoundingClientRect();
     return element.checkVisibility() && right > left && bottom > top ? [{ name, left, top, right, bottom }] : [];
   };
-  const boxes = ['sentence', 'stage', 'side', 'foot', 'deck', 'what-if-panel'].flatMap(seen);
+  const boxes = ['sentence', 'stage', 'side', 'foot', 'deck', 'what-if', 'what-if-panel'].flatMap(seen);
   const found = [];
   for (const a of boxes) {
     if (a.left < -1 || a.top < -1 || a.right > innerWidth + 1 || a.bottom > innerHeight + 1) found.push(`${a.name} leaves the window`);
@@ -143,16 +144,22 @@ for (const [name, run] of Object.entries(PROJECTOR_RUNS)) {
         ['free play', [], '.story'],
         ['the workbench', ['s'], '.details'],
         ['Present', ['s', 'p'], 'html[data-presenter] .story'],
-        ['What if', [','], '#what-if-panel dd'],
+        ['What if', [','], '#what-if .setting-list'],
       ];
-      for (const [view, keys, landmark] of views) {
-        for (const key of keys) await page.keyboard.press(key);
-        await expect(page.locator(landmark).first()).toBeVisible();
+      const expectNoFaults = async (view) => {
         for (const [width, height] of SIZES.slice(0, 2)) {
           await page.setViewportSize({ width, height });
           await expect.poll(allFaults, `${view} at ${width}×${height}`).toEqual([]);
         }
+      };
+      for (const [view, keys, landmark] of views) {
+        for (const key of keys) await page.keyboard.press(key);
+        await expect(page.locator(landmark).first()).toBeVisible();
+        await expectNoFaults(view);
       }
+      await raiseSetting(page, 'loss');
+      await showResults(page);
+      await expectNoFaults('What if’s answer');
     });
   }
 }

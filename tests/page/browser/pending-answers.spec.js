@@ -3,16 +3,16 @@ import { words } from '../../../www/words/words.js';
 import { expect, openRun, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { variant } from './sampling.js';
+import { chooseSetting, raiseSetting, showResults } from './what-if.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
-const plus = (page, name) => page.locator(`#what-if-${name} + button`).click();
 const action = (page, name) => page.getByRole('button', { name: words.actions[name][0], exact: true }).click();
 
 /** Opens 4 nodes, and goes on to 5 in What if. */
 async function openTwoRuns(page) {
   await openRun(page, 'protocol rumor\nnodes 4\nset interval 10s\nat 0s inject 1');
   await page.keyboard.press(',');
-  await plus(page, 'nodes');
+  await raiseSetting(page, 'nodes');
   await expect(status(page)).toContainText('of 5 ');
 }
 
@@ -29,8 +29,8 @@ const PENDING = {
   'two changes in What if': [
     'prepareChange',
     async (page) => {
-      await plus(page, 'fanout');
-      await plus(page, 'fanout');
+      await raiseSetting(page, 'fanout');
+      await raiseSetting(page, 'fanout');
     },
   ],
   'All values': ['sweepable', (page) => action(page, 'allValues')],
@@ -47,7 +47,6 @@ const PENDING = {
     'parse',
     async (page) => {
       const handle = (node) => page.getByRole('button', { name: new RegExp(`^Link node ${node}:`) });
-      await action(page, 'whatIf');
       await page.keyboard.press('s');
       await page.getByRole('tab', { name: 'Topology', exact: true }).click();
       await handle(2).dragTo(handle(3));
@@ -58,7 +57,7 @@ const PENDING = {
 for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries()) {
   test(`Back wins over ${name}`, variant(index % 3 === 0), async ({ page }) => {
     await openTwoRuns(page);
-    await action(page, 'revealResults');
+    await showResults(page);
     await action(page, 'resultDetails');
     await expect(page.locator('.before .dot').first()).toBeVisible();
     await page.evaluate(holdRequests, [request]);
@@ -67,7 +66,7 @@ for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries())
     await page.goBack();
     await answer(page, request);
     await expect(status(page)).toContainText('of 4 ');
-    await expect(page.locator('#what-if-fanout')).toHaveValue('1');
+    await expect(await chooseSetting(page, 'fanout')).toHaveValue('1');
     await expect(page.locator('dialog[open], html[data-compare]')).toHaveCount(0);
   });
 }
@@ -76,7 +75,7 @@ test('a lesson link wins over a change in What if @exhaustive', async ({ page })
   const step = stepOf('four-nodes', 'first');
   await openTwoRuns(page);
   await page.evaluate(holdRequests, ['prepareChange']);
-  await plus(page, 'fanout');
+  await raiseSetting(page, 'fanout');
   await untilHeld(page, 'prepareChange');
   await page.evaluate((hash) => location.assign(hash), step.hash);
   await settled(page, step.key);

@@ -3,8 +3,10 @@ export function projectorFaults() {
   const MIN_FONT_PX = 16;
   const MIN_MARGIN_PX = 8;
   const faults = [];
+  const isForScreenReaders = (element) =>
+    element.closest('.unseen, .handle') || (element.offsetWidth === 1 && element.offsetHeight === 1);
   const isShown = (element) =>
-    element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true }) && !element.closest('.unseen, .handle');
+    element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true }) && !isForScreenReaders(element);
   const all = (selector) => [...document.querySelectorAll(selector)].filter(isShown);
   const nameOf = (element) =>
     `“${(element.selectedOptions?.[0].label ?? element.value) || element.textContent.trim()}”`;

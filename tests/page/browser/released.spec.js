@@ -92,15 +92,20 @@ test('the failure that release b8884bb found keeps its explanation', async ({ pa
   await expectExplanation(page);
 });
 
-/** Reloads the page with the run that a release kept in `sessionStorage`. Its address alone opens `nodes` nodes. */
+/** Reloads the page with the runs that a release kept in `sessionStorage`. Its address alone opens `nodes` nodes. */
 async function reloadWith(page, file, nodes) {
   const key = 'gossip-workshop.run.1';
-  const stored = JSON.parse(JSON.parse(read(file))[key]);
+  const items = JSON.parse(read(file));
+  const stored = JSON.parse(items[key]);
   await page.goto(stored.address.replace('gossip-workshop.html', 'index.html'));
   await expect(page.getByRole('button', { name: /^Node \d+,/ })).toHaveCount(nodes);
   // Runs after the unloading page has saved its own run.
-  const item = JSON.stringify({ ...stored, address: page.url() });
-  await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
+  items[key] = JSON.stringify({ ...stored, address: page.url() });
+  await page.addInitScript((all) => Object.assign(sessionStorage, all), items);
+  // The browser's history names the run that Undo returns to.
+  const [origin] = Object.keys(JSON.parse(items['gossip-workshop.departures.1'] ?? '{}'));
+  if (origin)
+    await page.evaluate((id) => history.replaceState({ ...history.state, 'gossip-workshop.origin': id }, ''), origin);
   await page.reload();
 }
 
@@ -109,6 +114,47 @@ test('the task that release 5282aff kept for a reload comes back', async ({ page
   await expect(page.locator('#title')).toContainText('Rumor mongering');
   await expect(page.locator('.lesson-task')).toContainText('Click node 2 to kill it too');
   await expect(page.getByRole('button', { name: words.lesson.showAnswer })).toBeVisible();
+});
+
+test('the search that release 5282aff kept for a reload comes back, and What if closes with it', async ({ page }) => {
+  await reloadWith(page, '5282aff/sessionStorage-search.json', 5);
+  const search = page.getByRole('region', { name: words.actions.findFailure[0] });
+  await expect(search.getByRole('checkbox', { checked: true })).toHaveCount(4);
+  await expect(page.locator('#title')).toContainText('SWIM · 5 nodes');
+  await press(search, words.actions.closeSearch[0]);
+  await expect(search).toBeHidden();
+  await expect(page.locator('#what-if')).toBeHidden();
+});
+
+/** Closes What if over a stored run with fanout 2, and checks that only Undo returns to the run before it. */
+async function expectChangeToStay(page, down) {
+  const title = page.locator('#title');
+  await expect(page.getByRole('button', { name: words.actions.undoChange[0], exact: true })).toBeEnabled();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('#what-if')).toBeHidden();
+  // A kill takes its turn after any return to another run.
+  await page.keyboard.press('k');
+  await expect(status(page)).toContainText(words.status.down(down + 1));
+  await expect(title).toContainText('fanout 2');
+  await press(page, words.actions.whatIf[0]);
+  await press(page, words.actions.undoChange[0]);
+  await expect(title).not.toContainText('fanout');
+}
+
+test('a change that release 5282aff kept for a reload has its verdict, and stays when What if closes', async ({
+  page,
+}) => {
+  await reloadWith(page, '5282aff/sessionStorage-change.json', 8);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('With fanout 2 instead of 1');
+  await expect(page.locator('#what-if-panel .experiment')).toHaveText(words.whatIf.experiment.asWritten);
+  await expectChangeToStay(page, 0);
+});
+
+test('a change and a later kill that release 5282aff kept for a reload stay when What if closes', async ({ page }) => {
+  await reloadWith(page, '5282aff/sessionStorage-change-then-kill.json', 8);
+  await expect(page.getByRole('button', { name: /^Node 3,/ })).toHaveText(/down/);
+  await expect(page.locator('#what-if')).toBeVisible();
+  await expectChangeToStay(page, 1);
 });
 
 test('a link to a task, as release 5282aff wrote it, opens that task', async ({ page }) => {

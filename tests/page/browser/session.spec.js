@@ -5,6 +5,7 @@ import { speedUpClock } from './clock.js';
 import { dropFile, expect, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, settled, stepOf } from './lesson.js';
 import { variant } from './sampling.js';
+import { enterSetting } from './what-if.js';
 import { trackRequests, untilOpened } from './workers.js';
 
 const caption = (page) => page.getByRole('heading', { level: 1 });
@@ -234,8 +235,7 @@ const MOVES = {
     async make(page, walk) {
       const nodes = 40 + walk.step;
       if (!(await page.locator('#what-if').isVisible())) await act(page, 'whatIf');
-      await page.locator('#what-if-nodes').fill(String(nodes));
-      await page.keyboard.press('Enter');
+      await enterSetting(page, 'nodes', String(nodes));
       walk.detour({ ...walk.state, narrates: false, isChanged: true, nodes });
     },
   },
@@ -244,6 +244,8 @@ const MOVES = {
     async make(page, walk) {
       await press(page, words.actions.undoChange[0]);
       walk.goBack();
+      // Undo leaves What if open, and the lesson waits until it closes.
+      if (walk.state.narrates) await page.keyboard.press('Escape');
     },
   },
   leave: {

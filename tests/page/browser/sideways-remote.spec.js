@@ -3,6 +3,7 @@ import words from '../../../www/words/en.js';
 import { speedUpClock } from './clock.js';
 import { expect, openRun, status, test } from './fixtures.js';
 import { finishStep, stepOf } from './lesson.js';
+import { chooseSetting } from './what-if.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const outlineOf = (control) => control.evaluate((element) => getComputedStyle(element).outline);
@@ -71,7 +72,8 @@ test('they work What if and the title’s menu, but a field keeps them, and a he
   await page.keyboard.press(',');
   const row = page.locator('#what-if');
   await expect(row).toBeVisible();
-  await row.getByLabel(words.settings.labels.nodes, { exact: true }).press('ArrowLeft');
+  const nodes = await chooseSetting(page, 'nodes');
+  await nodes.press('ArrowLeft');
   await row.focus();
   for (let count = 0; count < 4; count += 1) await page.keyboard.down('ArrowLeft');
   await page.keyboard.up('ArrowLeft');

@@ -1,6 +1,7 @@
 // The notice for a run that a limit of the simulator has changed.
 import words from '../../../www/words/en.js';
-import { expect, linkTo, press, status, test } from './fixtures.js';
+import { dropFile, expect, linkTo, press, status, test } from './fixtures.js';
+import { raiseSetting } from './what-if.js';
 
 test('a run that reaches a limit of the simulator says so in a line that opens the details', async ({ page }) => {
   const commands = 'at 0s kill 2; at 1ms restart 2';
@@ -20,8 +21,14 @@ test('a run that reaches a limit of the simulator says so in a line that opens t
 });
 
 test('What if says how many of its runs reached a limit', async ({ page }) => {
-  await page.goto(linkTo('gossip 6; protocol swim; nodes 40; set latency 1ms; at 0s kill 2,3; at 1s restart 2'));
+  await page.goto('index.html?nodes=7');
+  await expect(status(page)).toContainText('of 7');
+  // The restart reaches the limit, and What if repeats a restart only for a scenario file.
+  const scenario = 'gossip 6; protocol swim; nodes 40; set latency 1ms; at 0s kill 2,3; at 1s restart 2';
+  await dropFile(page, 'restart.gossip', scenario);
   await expect(status(page)).toContainText('of 40');
   await press(page, words.actions.whatIf[0]);
-  await expect(page.locator('#what-if-panel')).toContainText(words.notice.limitedRuns(20));
+  await raiseSetting(page, 'nodes');
+  // There are 20 runs with each value.
+  await expect(page.locator('#what-if-panel')).toContainText(words.notice.limitedRuns(40));
 });

@@ -48,6 +48,8 @@ export function textFaults(root) {
       }
     }
     frames.push({ rect: new DOMRect(0, 0, innerWidth, innerHeight), scrolls: false });
+    // A frame of one pixel hides a text that is meant for screen readers.
+    if (frames.some(({ rect }) => rect.width === 1 && rect.height === 1)) return;
     for (const { rect, scrolls } of frames) {
       const sideways = Math.max(rect.left - box.left, box.right - rect.right);
       const upright = scrolls ? 0 : Math.max(rect.top - box.top, box.bottom - rect.bottom);

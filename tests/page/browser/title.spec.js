@@ -4,6 +4,7 @@ import { speedUpClock } from './clock.js';
 import { expect, expectAccessible, expectCaption, newProfile, openRun, press, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { sample } from './sampling.js';
+import { chooseSetting, enterSetting } from './what-if.js';
 
 const title = (page) => page.locator('#title');
 const opener = (page) => title(page).getByRole('button');
@@ -48,12 +49,12 @@ test('a size waits for Inject and shows the doubling, the next size recalls it, 
   await choose(page, '50');
   await expect(opener(page)).toContainText('50 nodes');
   await page.keyboard.press(',');
-  const latency = page.getByLabel('Latency', { exact: true }).filter({ visible: true });
-  await expect(latency).toBeDisabled();
-  await expect(latency).toHaveValue('');
-  await page.locator('#what-if-nodes').fill('4');
-  await page.keyboard.press('Enter');
+  const listedLatency = page.locator('[data-setting=latency]');
+  await expect(listedLatency).toBeDisabled();
+  await expect(listedLatency).toHaveText(`Latency ${words.whatIf.noLatency.placeholder}`);
+  await enterSetting(page, 'nodes', '4');
   await expect(page.getByText(words.whatIf.usesTimers)).toBeVisible();
+  const latency = await chooseSetting(page, 'latency');
   await expect(latency).toBeEnabled();
   await expect(latency).toHaveValue('700–900 ms');
 });
@@ -174,9 +175,22 @@ test('a shape is two clicks away, reaches everyone, and is recalled by the next'
 test('What if changes the stop rule with the shape, and says so', async ({ page }) => {
   await openRun(page, 'set stop sends\nset k 7\nset latency 700ms..900ms');
   await page.keyboard.press(',');
-  await page.locator('#what-if').getByLabel('Topology').selectOption('star');
+  const topology = await chooseSetting(page, 'topology');
+  await topology.selectOption('star');
   await expect(page.getByText(words.whatIf.stopRule())).toBeVisible();
   await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes · star');
+});
+
+test('Reset settings clears a storm’s settings, which choosing the same system keeps', async ({ page }) => {
+  await page.goto('index.html?present&protocol=serf');
+  await press(page, 'Rolling restart…');
+  await press(page, 'Start a storm');
+  await expect(title(page)).toContainText('kB/s');
+  await choose(page, 'Serf');
+  await expect(menu(page)).toBeHidden();
+  await expect(title(page)).toContainText('kB/s');
+  await choose(page, words.title.reset);
+  await expect(opener(page)).toHaveText('Serf · 50 nodes');
 });
 
 test('the menu adds a node, and the title counts it', async ({ page }) => {

@@ -1,6 +1,7 @@
 // Undo and redo, long rewinds, New run's seed, Replay and the playback speed.
 import words from '../../../www/words/en.js';
 import { dropFile, expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { raiseSetting } from './what-if.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
 const node = (scope, number) => scope.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -84,11 +85,13 @@ test('an action can still be undone after a change in What if, which has its own
   await openRun(page, 'protocol rumor\nnodes 8\nat 0ms inject 1 pizza');
   await kill(page, 2);
   await press(page, words.actions.whatIf[0]);
-  await page.locator('#what-if-fanout + button').click();
-  await expect(page.getByRole('button', { name: 'Undo', exact: true })).toBeEnabled();
+  await raiseSetting(page, 'fanout');
+  await expect(page.locator('#title')).toContainText('fanout 2');
+  // The changed run is an experiment, and has none of the user's actions.
+  await expect(undo(page)).not.toContainText('kill');
+  await press(page, 'Undo');
   await press(page, 'Undo: kill node 2');
   await expectSaved(page, { commands: ['0ms inject 1 pizza'] });
-  await expect(page.locator('#what-if-fanout')).toHaveValue('2');
 });
 
 test('in a lesson, only the user’s own actions can be undone', async ({ page }) => {

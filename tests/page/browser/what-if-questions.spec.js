@@ -1,10 +1,11 @@
 // Questions that students ask. In Present, a lecturer answers each of them within three actions.
-// Two more have no such answer in the opening: “What if a node joins late?” and “What if a node lies?”
+// Four more have no such answer in the opening: “What if a node joins late?”, “What if a node lies?”, “Was that luck?”
+// and “How many messages was that?”
 import { words } from '../../../www/words/words.js';
 import { speedUpClock } from './clock.js';
 import { expect, expectCaption, openRun, press, status, test } from './fixtures.js';
 import { variant } from './sampling.js';
-import { ANY, patternOf } from './text.js';
+import { chooseSetting } from './what-if.js';
 
 const MAX_ACTIONS = 3;
 const OPENING = 'nodes 4\nset stop sends\nset k 7\nset latency 700ms..900ms';
@@ -22,7 +23,7 @@ const click = (number) => (page) => node(page, number).click();
 const button = (action) => (page) => press(page, words.actions[action][0]);
 const openMenu = (number) => (page) => node(page, number).click({ button: 'right' });
 const choose = (name) => (page) => page.getByRole('dialog').getByRole('button', { name }).click();
-const plus = (name) => (page) => page.locator(`#what-if-${name} + button`).click();
+const setting = (name) => (page) => chooseSetting(page, name);
 const type = (name, value) => async (page) => {
   await page.locator(`#what-if-${name}`).fill(value);
   await page.keyboard.press('Enter');
@@ -59,12 +60,12 @@ const QUESTIONS = {
   ],
   'What if 30% of the packets are lost?': [
     INJECTED,
-    [button('whatIf'), plus('loss'), plus('loss')],
+    [button('whatIf'), setting('loss'), type('loss', '30')],
     hasResult('packet loss 30%'),
   ],
   'Is pull better?': [
     INJECTED,
-    [button('whatIf'), (page) => page.getByRole('radio', { name: 'pull', exact: true }).click()],
+    [button('whatIf'), setting('mode'), (page) => page.getByRole('radio', { name: 'pull', exact: true }).click()],
     hasResult('mode pull'),
   ],
   'Who told that node?': [
@@ -75,7 +76,7 @@ const QUESTIONS = {
   'What if a node only pauses?': [OPENING, [openMenu(3), choose(words.card.pause), button('inject')], informed(3, 4)],
   'What if the network is slow?': [
     INJECTED,
-    [button('whatIf'), plus('latency'), plus('latency')],
+    [button('whatIf'), setting('latency'), type('latency', '3s')],
     (page) =>
       expect(caption(page)).toContainText(
         `With latency 3 s instead of 700–900 ms, ${say.measures['last-delivery'].more}`,
@@ -83,29 +84,15 @@ const QUESTIONS = {
   ],
   'What if there are 1,000 nodes?': [
     INJECTED,
-    [button('whatIf'), type('nodes', '1000'), button('revealResults')],
+    [button('whatIf'), setting('nodes'), type('nodes', '1000')],
     async (page) => {
       await hasResult('1,000 nodes')(page);
       await expect(panel(page).locator('[data-measure=last-delivery] .new')).toHaveText(/^\d+\srounds$/);
     },
   ],
-  'Was that luck?': [
-    INJECTED,
-    [button('whatIf'), button('resultDetails')],
-    async (page) => {
-      await expect(panel(page).locator('[data-measure=last-delivery] .dot')).toHaveCount(20);
-      await expect(panel(page)).toContainText(patternOf(say.spread(ANY, ANY, ANY)));
-    },
-  ],
-  'How many messages was that?': [
-    INJECTED,
-    [button('whatIf'), button('resultDetails')],
-    // Each of the four nodes sends seven.
-    (page) => expect(panel(page)).toContainText(say.sentSoFar(28)),
-  ],
   'Why not broadcast?': [
     INJECTED,
-    [button('whatIf'), (page) => page.locator('#what-if-protocol').selectOption('mail')],
+    [button('whatIf'), setting('protocol'), (page) => page.locator('#what-if-protocol').selectOption('mail')],
     hasResult('Direct mail'),
   ],
   'What if two nodes write at once?': [

@@ -1,25 +1,29 @@
 // A lecturer follows the class's questions, and comes back.
 import { words } from '../../../www/words/words.js';
-import { speedUpClock } from './clock.js';
+import { recordAnnouncements } from './captions.js';
+import { skipTime, speedUpClock } from './clock.js';
 import { expect, expectAccessible, linkTo, newProfile, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, settled, stepOf } from './lesson.js';
 import { sample } from './sampling.js';
 import { ANY, patternOf } from './text.js';
+import { chooseSetting, enterSetting, raiseSetting, showResults } from './what-if.js';
 import { pendingRequests, trackRequests } from './workers.js';
 
 const [WHAT_IF] = words.actions.whatIf;
 const caption = (page) => page.getByRole('heading', { level: 1 });
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const row = (page) => page.getByRole('region', { name: WHAT_IF });
+const picker = (page) => page.getByRole('region', { name: WHAT_IF });
 const panel = (page) => page.getByRole('region', { name: words.whatIf.results });
-const dots = (page) => panel(page).locator('.measure:first-child .dot');
+const details = (page) => page.getByRole('region', { name: words.actions.resultDetails[0] });
+const dots = (page) => details(page).locator('.measure:first-child .dot');
 const field = (page, name) => page.locator(`#what-if-${name}`);
-const plus = (page, name) => page.locator(`#what-if-${name} + button`).click();
+const listed = (page, name) => picker(page).locator(`[data-setting=${name}]`);
+const title = (page) => page.locator('#title').getByRole('button');
 const RUMOR = 'nodes 8\nat 0s inject 1 pizza';
 
 async function expectResult(page, setting, previous) {
   await expect(caption(page)).toHaveText(patternOf(words.whatIf.result(words.whatIf.change(setting, ANY), [ANY], [])));
-  await expect(panel(page).locator('figcaption .before')).toHaveText(previous);
+  await expect(panel(page).locator('.change .old')).toHaveText(previous);
   await expect(panel(page).locator('.pairs dd').first()).not.toContainText('?');
 }
 
@@ -28,7 +32,7 @@ const selectByRemote = (page, control) =>
   expect(async () => {
     await page.keyboard.press('PageUp');
     expect(await control.evaluate((element) => getComputedStyle(element).outline)).toMatch(/solid 4px/);
-  }).toPass({ intervals: [0] });
+  }).toPass({ intervals: [0], timeout: 60_000 });
 
 test('a talk in Present: the opening, four questions, a lesson, a detour, and back @disk-only @exhaustive', async ({
   page,
@@ -55,16 +59,18 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
 
   // Typing is one change, however slow the machine is.
   for (const [name, value, setting, previous] of [
-    ['nodes', '20', '20 nodes', '4 nodes'],
-    ['fanout', '3', 'fanout 3', 'fanout 1'],
-    ['loss', '30', 'packet loss 30%', 'packet loss 0%'],
+    ['nodes', '20', '20 nodes', '4'],
+    ['fanout', '3', 'fanout 3', '1'],
+    ['loss', '30', 'packet loss 30%', '0%'],
   ]) {
+    await chooseSetting(page, name);
     await field(page, name).click();
     await page.keyboard.type(`${value}\n`);
     await expectResult(page, setting, previous);
   }
-  await row(page).getByRole('radio', { name: 'pull', exact: true }).click();
-  await expectResult(page, 'mode pull', 'mode push');
+  await chooseSetting(page, 'mode');
+  await picker(page).getByRole('radio', { name: 'pull', exact: true }).click();
+  await expectResult(page, 'mode pull', 'push');
   await expect(status(page)).toContainText('of 20 ');
 
   await page.keyboard.press('m');
@@ -74,9 +80,9 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
     .click();
   const first = stepOf('four-nodes', 'first');
   await settled(page, first.key);
-  await expect(row(page)).toBeHidden();
+  await expect(picker(page)).toBeHidden();
   await press(page, WHAT_IF);
-  await plus(page, 'nodes');
+  await raiseSetting(page, 'nodes');
   await expect(status(page)).toContainText('of 5 ');
   await page.keyboard.press('PageDown');
   await settled(page, first.key);
@@ -86,7 +92,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await page.keyboard.press('k');
   await press(page, words.lesson.leave);
   await expect(status(page)).toContainText('of 20 ');
-  await expect(field(page, 'loss')).toHaveValue('30%');
+  await expect(await chooseSetting(page, 'loss')).toHaveValue('30%');
   await expect(page.locator('html')).toHaveAttribute('data-presenter');
 });
 
@@ -95,39 +101,40 @@ test('on a wide screen, the results stand beside the nodes, and the count takes 
 }) => {
   await openRun(page, RUMOR);
   await press(page, WHAT_IF);
-  await plus(page, 'fanout');
-  await expectResult(page, 'fanout 2', 'fanout 1');
+  await raiseSetting(page, 'fanout');
+  await expectResult(page, 'fanout 2', '1');
   await expect(page.locator('.below-strip')).toHaveCount(0);
   const node = await page.locator('[data-node="3"]').boundingBox();
   expect(node.x + node.width).toBeLessThan((await panel(page).boundingBox()).x);
 });
 
-test('two taps reach 6 nodes, fanout 3 and 30% loss on a phone @journey', async ({ browser, baseURL }) => {
+test('on a phone, two taps on + reach 6 nodes, fanout 3 and 30% loss @journey', async ({ browser, baseURL }) => {
   const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
   await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
   await button(page, WHAT_IF).tap();
   for (const [name, value] of Object.entries({ nodes: '6', fanout: '3', loss: '30%' })) {
+    await chooseSetting(page, name);
     await page.locator(`#what-if-${name} + button`).tap();
     await page.locator(`#what-if-${name} + button`).tap();
     await expect(field(page, name)).toHaveValue(value);
   }
   await expect(caption(page)).toContainText('packet loss 30%');
   await expect(status(page)).toContainText('of 6 ');
-  await expect(row(page)).toBeInViewport({ ratio: 1 });
+  await expect(picker(page)).toBeInViewport({ ratio: 1 });
   await expect(panel(page)).toBeInViewport({ ratio: 1 });
   const [stage, results] = [await page.locator('#stage').boundingBox(), await panel(page).boundingBox()];
   expect(stage.y + stage.height).toBeLessThanOrEqual(results.y + 1);
   await page.close();
 });
 
-test('a remote opens the row, changes a setting, undoes it and closes the row', async ({ page }) => {
+test('a remote opens What if, changes a setting, undoes it and closes What if', async ({ page }) => {
   await openRun(page, RUMOR);
   const keys = async (...names) => {
     for (const name of names) await page.keyboard.press(name);
   };
   await keys('p', 'F5');
-  await expect(row(page)).toBeVisible();
-  await selectByRemote(page, field(page, 'nodes'));
+  await expect(picker(page)).toBeVisible();
+  await selectByRemote(page, listed(page, 'nodes'));
   await keys('PageDown');
   await expect(status(page)).toContainText('of 9 ');
   await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
@@ -136,7 +143,47 @@ test('a remote opens the row, changes a setting, undoes it and closes the row', 
   await expect(status(page)).toContainText('of 8 ');
   await selectByRemote(page, button(page, WHAT_IF));
   await keys('PageDown');
-  await expect(row(page)).toBeHidden();
+  await expect(picker(page)).toBeHidden();
+});
+
+test('a remote keeps a setting, and Reset settings clears it', async ({ page }) => {
+  await page.goto('index.html');
+  await expect(title(page)).toHaveText('Rumor mongering · 4 nodes');
+  for (const key of ['p', 'F5']) await page.keyboard.press(key);
+  await selectByRemote(page, listed(page, 'loss'));
+  await page.keyboard.press('PageDown');
+  await expect(button(page, words.actions.keepSetting[0])).toBeVisible();
+  await selectByRemote(page, button(page, words.actions.keepSetting[0]));
+  await page.keyboard.press('PageDown');
+  await expect(picker(page)).toBeHidden();
+  await page.keyboard.press('k');
+  await expect(status(page)).toContainText(words.status.down(1));
+  await expect(title(page)).toContainText('packet loss 10%');
+
+  await title(page).click();
+  await press(page, words.title.reset);
+  await expect(title(page)).toHaveText('Rumor mongering · 4 nodes');
+  await title(page).click();
+  await expect(page.getByRole('dialog')).toContainText(words.title.note);
+  await expect(button(page, words.title.reset)).toHaveCount(0);
+});
+
+test('a screen reader hears the verdict once', async ({ page }) => {
+  await openRun(page, RUMOR);
+  await page.keyboard.press(',');
+  await page.evaluate(recordAnnouncements);
+  await raiseSetting(page, 'fanout');
+  await showResults(page);
+  await expectResult(page, 'fanout 2', '1');
+  const verdict = await caption(page).textContent();
+  // None of these changes the verdict.
+  await expect(status(page)).toContainText(words.status.know(8, 8));
+  await skipTime(page, 10_000);
+  await chooseSetting(page, 'loss');
+  await press(page, words.actions.resultDetails[0]);
+  await expect(dots(page).first()).toBeVisible();
+  const announced = await page.evaluate(() => window.announced);
+  expect(announced.filter((text) => text.startsWith('With fanout 2'))).toEqual([verdict]);
 });
 
 test('in Present, Workbench opens the workbench, and a click or the remote leaves a view', async ({ page }) => {
@@ -144,7 +191,7 @@ test('in Present, Workbench opens the workbench, and a click or the remote leave
   const back = button(page, words.actions.showCluster[0]);
   async function pressByRemote() {
     await page.keyboard.press('F5');
-    await expect(row(page)).toBeVisible();
+    await expect(picker(page)).toBeVisible();
     await selectByRemote(page, back);
     await page.keyboard.press('PageDown');
   }
@@ -163,27 +210,25 @@ test('in Present, Workbench opens the workbench, and a click or the remote leave
 test('a skipped command is named, a refused value leaves the run alone, and Undo restores it', async ({ page }) => {
   await openRun(page, `${RUMOR}\nat 0s kill 7`);
   await page.keyboard.press(',');
-  await field(page, 'fanout').fill('99');
-  await page.keyboard.press('Enter');
-  await expect(row(page)).toContainText('“99”');
+  await enterSetting(page, 'fanout', '99');
+  await expect(picker(page)).toContainText('“99”');
   await expect(status(page)).toContainText(words.status.down(1));
-  await field(page, 'nodes').fill('5');
-  await page.keyboard.press('Enter');
-  await expect(row(page)).toContainText(words.whatIf.skipped(['kill 7'], 0));
-  await expect(field(page, 'fanout')).toHaveValue('1');
+  await enterSetting(page, 'nodes', '5');
+  await expect(picker(page)).toContainText(words.whatIf.skipped(['kill 7'], 0));
+  await expect(await chooseSetting(page, 'fanout')).toHaveValue('1');
   await expectAccessible(page);
   await press(page, words.actions.undoChange[0]);
   await expect(status(page)).toContainText('of 8 ');
   await expect(status(page)).toContainText(words.status.down(1));
 });
 
-test('by keyboard: the offered fault, a prediction, the results, Side by side and All values', async ({ page }) => {
+test('by keyboard: a setting’s own experiment, a prediction, the results, the Lab and Compare', async ({ page }) => {
   const { actions, whatIf: say } = words;
   const tabTo = (control) =>
     expect(async () => {
       await page.keyboard.press('Tab');
       await expect(control).toBeFocused({ timeout: 1 });
-    }).toPass({ intervals: [0] });
+    }).toPass({ intervals: [0], timeout: 60_000 });
   const pressByKeyboard = async (name) => {
     await expect(button(page, name)).toBeVisible();
     await tabTo(button(page, name));
@@ -191,14 +236,14 @@ test('by keyboard: the offered fault, a prediction, the results, Side by side an
   };
   await openRun(page, 'protocol heartbeat\nnodes 4\nset timeout 60s');
   await page.keyboard.press(',');
-  await tabTo(field(page, 'timeout'));
+  await tabTo(listed(page, 'timeout'));
+  await page.keyboard.press('Enter');
+  await expect(field(page, 'timeout')).toBeFocused();
   await page.keyboard.press('ArrowDown');
   await expect(button(page, actions.undoChange[0])).toBeEnabled();
-  const offer = say.schedules['pause-crash']({ pause: '53\u00a0s' });
-  await pressByKeyboard(offer);
-  await expect(caption(page)).toHaveText(`${offer}.`);
+  await expect(panel(page).locator('.experiment')).toHaveText(say.schedules['pause-crash']({ pause: '53\u00a0s' }));
   await expect(button(page, actions.revealResults[0])).toBeVisible();
-  await expect(panel(page).locator('.new')).toHaveText(['?', '?']);
+  await expect(panel(page).locator('.pairs .new')).toHaveText(['?', '?']);
 
   await pressByKeyboard(actions.revealResults[0]);
   const sooner = say.result(
@@ -208,12 +253,12 @@ test('by keyboard: the offered fault, a prediction, the results, Side by side an
   );
   await expect(caption(page)).toHaveText(patternOf(sooner));
   await expect(panel(page).getByRole('term')).toContainText([say.measures['believed-dead'].label]);
-  await expect(panel(page).getByRole('definition').first()).toHaveText(/^\s*[\d.]+\ss → [\d.]+\ss\s*$/);
+  await expect(panel(page).getByRole('definition').first()).toHaveText(/^\s*[\d.]+\ss → [\d.]+\ss\s+Gain$/);
   await expectAccessible(page);
   await pressByKeyboard(actions.resultDetails[0]);
   await expect(dots(page)).toHaveCount(40);
-  await expect(panel(page).getByRole('heading').first()).toHaveText(say.measures['detection-time'].label);
-  await expect(panel(page)).toContainText(say.medianOf(20));
+  await expect(details(page).getByRole('heading').first()).toHaveText(say.measures['detection-time'].label);
+  await expect(details(page)).toContainText(say.medianOf(20));
   await expectAccessible(page);
 
   await pressByKeyboard(actions.allValues[0]);
@@ -232,13 +277,14 @@ test('by keyboard: the offered fault, a prediction, the results, Side by side an
   await expect(dots(page)).toHaveCount(40);
 });
 
-test('closing the row cancels the runs', async ({ page }) => {
+test('closing What if cancels the runs', async ({ page }) => {
   await page.addInitScript(trackRequests);
   await openRun(page, 'protocol swim\nnodes 200\nat 0s kill 3');
   await page.keyboard.press(',');
+  await raiseSetting(page, 'loss');
   await expect.poll(() => pendingRequests(page, 'measure'), { intervals: [20] }).toBeGreaterThan(0);
   await page.keyboard.press('Escape');
-  await expect(row(page)).toBeHidden();
+  await expect(picker(page)).toBeHidden();
   const started = await page.evaluate(() => window.requestCount('measure'));
   await expect.poll(() => pendingRequests(page, 'measure')).toBe(0);
   expect(await page.evaluate(() => window.requestCount('measure'))).toBe(started);
@@ -247,42 +293,50 @@ test('closing the row cancels the runs', async ({ page }) => {
 test('a link can lock a setting, or leave What if out @sampled', async ({ page }) => {
   await openRun(page, RUMOR, '?lock=fanout,mode&present');
   await page.keyboard.press(',');
-  await expect(field(page, 'fanout')).toBeDisabled();
-  await expect(row(page).getByRole('radio').first()).toBeDisabled();
-  await expect(field(page, 'loss')).toBeEnabled();
+  for (const name of ['fanout', 'mode']) await expect(listed(page, name)).toBeDisabled();
+  await expect(await chooseSetting(page, 'loss')).toBeEnabled();
+  await expect(await chooseSetting(page, 'fanout')).toBeDisabled();
+  await chooseSetting(page, 'mode');
+  await expect(picker(page).getByRole('radio').first()).toBeDisabled();
   for (const query of sample(3, ['?lock=all', '?only=inject,kill', '?hide=settings'], 1)) {
     await openRun(page, RUMOR, query);
     await page.keyboard.press(',');
     await page.keyboard.press('k');
     await expect(status(page)).toContainText(words.status.down(1));
     await expect(button(page, WHAT_IF)).toHaveCount(0);
-    await expect(row(page)).toBeHidden();
+    await expect(picker(page)).toBeHidden();
   }
 });
 
-test('a run that hides the cost offers the fault that shows it, and Undo returns to that run', async ({ page }) => {
+test('a run that hides the cost offers the fault that shows it, and Undo returns to the user’s run', async ({
+  page,
+}) => {
   const say = words.whatIf;
   const offer = say.schedules['loss-crash']({ loss: '30%' });
   await openRun(page, 'protocol swim\nnodes 6\nat 1s kill 3');
+  await expect(status(page)).toContainText(words.status.down(1));
   await page.keyboard.press(',');
-  await row(page).getByRole('group', { name: 'Failure detector' }).getByLabel('plain').click();
-  await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
-  await press(page, words.actions.revealResults[0]);
+  await chooseSetting(page, 'detector');
+  await picker(page).getByRole('group', { name: 'Failure detector' }).getByLabel('plain').click();
+  await showResults(page);
   await expect(caption(page)).toContainText(say.cannotShow.cost);
   await press(page, say.newRun(offer));
-  await expect(caption(page)).toHaveText(`${offer}.`);
-  await expect(field(page, 'loss')).toHaveValue('30%');
-  await press(page, words.actions.revealResults[0]);
+  await expect(panel(page).locator('.experiment')).toHaveText(offer);
+  // The experiment's loss is only a burst, and the setting stays the user's.
+  await expect(await chooseSetting(page, 'loss')).toHaveValue('0%');
+  await showResults(page);
   await expect(caption(page)).toContainText(say.measures['false-alarms'].more);
   await expect(button(page, say.newRun(offer))).toHaveCount(0);
+  await expect(title(page)).toContainText('plain');
   await press(page, words.actions.undoChange[0]);
-  await expect(caption(page)).toContainText(say.cannotShow.cost);
+  await expect(title(page)).not.toContainText('plain');
+  await expect(status(page)).toContainText(words.status.down(1));
 });
 
-/** Returns the pairs of texts in the panel that lie over one another. Runs in the page. */
+/** Returns the pairs of texts in Details that lie over one another. Runs in the page. */
 function overprinted() {
   const texts = [
-    ...document.querySelectorAll('#what-if-panel :is(h2, .difference, .label, .value, .reason, .axis span)'),
+    ...document.querySelectorAll('.what-if-details :is(h2, .difference, .label, .value, .reason, .axis span)'),
   ];
   const boxes = texts.map((text) => {
     const range = document.createRange();
@@ -297,47 +351,47 @@ function overprinted() {
   );
 }
 
-test('on a phone, long labels stay apart, and the changed setting comes into view @exhaustive', async ({
-  browser,
-  baseURL,
-}) => {
+test('on a phone, long labels stay apart @exhaustive', async ({ browser, baseURL }) => {
   const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
-  await page.goto(linkTo('gossip 5\nprotocol heartbeat\nnodes 4\nat 1s kill 3\n', '?lang=de'));
+  await page.goto(linkTo('gossip 5\nprotocol heartbeat\nnodes 4\nat 0s kill 3\n', '?lang=de'));
   await page.locator('#deck [data-action=whatIf]').tap();
+  await chooseSetting(page, 'protocol');
   await field(page, 'protocol').selectOption('heartbeats');
   await expect(page.locator('#what-if .changed')).toBeVisible();
-  await page.locator('[data-action=revealResults]').tap();
+  await showResults(page);
   await page.locator('[data-action=resultDetails]').tap();
   await expect(page.locator('.before .value').first()).not.toBeEmpty();
   expect(await page.evaluate(overprinted)).toEqual([]);
-
-  await field(page, 'timeout').evaluate((input) => input.nextElementSibling.click());
-  await expect(field(page, 'timeout')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a change before the first action is not compared, but can be undone', async ({ page }) => {
+test('an action ends the comparison and keeps the setting, which Undo takes back even after a reload', async ({
+  page,
+}) => {
   await openRun(page, 'nodes 8\nset loss 70%');
   await page.keyboard.press(',');
-  await field(page, 'loss').click();
-  await page.keyboard.type('0\n');
-  await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
+  await enterSetting(page, 'loss', '0');
+  await expect(panel(page).locator('.pairs')).toBeVisible();
   await press(page, 'Inject');
-  await expect(panel(page).locator('.new').first()).toHaveText(/\d/);
-  await expect(panel(page).locator('.old')).toHaveCount(0);
+  await expect(panel(page).locator('.pairs')).toHaveCount(0);
+  await expect(field(page, 'loss')).toHaveValue('0%');
   await page.reload();
   await press(page, words.actions.undoChange[0]);
-  await expect(field(page, 'loss')).toHaveValue(/^70/);
+  await expect(listed(page, 'loss')).toContainText('70%');
 });
 
 test('every group of radio buttons has a choice after a change of system', async ({ page }) => {
   await openRun(page, RUMOR);
   await page.keyboard.press(',');
-  await expect(row(page).getByRole('radio', { name: 'push', exact: true })).toBeChecked();
+  await chooseSetting(page, 'mode');
+  await expect(picker(page).getByRole('radio', { name: 'push', exact: true })).toBeChecked();
   await page.getByRole('button', { name: /^Rumor mongering/ }).click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Anti-entropy/ })
     .click();
-  await expect(row(page).getByRole('group', { name: 'Comparison method' })).toBeVisible();
-  await expect(row(page).locator('.segments:not(:has(:checked))')).toHaveCount(0);
+  await expect(title(page)).toContainText('Anti-entropy');
+  for (const [name, label] of Object.entries({ mode: 'Mode', compare: 'Comparison method' })) {
+    await chooseSetting(page, name);
+    await expect(picker(page).getByRole('group', { name: label }).getByRole('radio', { checked: true })).toHaveCount(1);
+  }
 });

@@ -39,6 +39,7 @@ test('Compare brings the workbench back, and its Close covers no heading', async
 
 test('a found failure brings the workbench back, and stands in its Events tab', async ({ page }) => {
   await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
+  await press(page, words.top.more);
   await press(page, label('findFailure'));
   await press(page, label('startSearch'));
   const steps = page.locator('#details .find-failure').getByRole('listitem');
@@ -55,6 +56,7 @@ test('a found failure brings the workbench back, and stands in its Events tab', 
 test('on a phone, a found failure stays in view, since the Events tab is in a closed sheet', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
+  await press(page, words.top.more);
   await press(page, label('findFailure'));
   await press(page, label('startSearch'));
   const verdict = page.locator('body > .find-failure li').last();
