@@ -1,6 +1,7 @@
 // The Lab measures the experiment that it names, with the stage's settings and What if's measures.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readAct } from '../../../www/engine/acts.js';
 import { OPENING } from '../../../www/session/opening.js';
 import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
 import { answer, EXPERIMENTS, glue, plan, pool, questionsFor, runAfter, signal } from '../what-if/lab.js';
@@ -54,7 +55,14 @@ test('the caption names the commands and settings that the points have run', asy
 test('a ready question has the settings that commands have set, but none of the commands', async () => {
   const { size } = await questionsFor(runAfter({ nodes: '50' }, ['1s set loss 30%', '2s kill 4']));
   const { points } = await plan(size);
-  assert.ok(points.every(({ cell: { setup } }) => setup.knobs.loss === '30%' && setup.commands.length === 1));
+  assert.equal(points.length, 9);
+  for (const { setup } of points.map(({ cell }) => cell)) {
+    assert.equal(setup.knobs.loss, '30%');
+    assert.deepEqual(
+      setup.commands.map((command) => readAct(command).text),
+      ['inject 1'],
+    );
+  }
 });
 
 test('a failure detector is asked about one crash', async () => {
