@@ -141,6 +141,13 @@ pub fn range_warning(command: &str) -> Option<String> {
     ambiguity::range_warning(command)
 }
 
+/// Returns the settings in which zero is not taken literally, each with what it stands for in this setup. The list is
+/// empty if the setup's settings are invalid.
+#[wasm_bindgen]
+pub fn zeros(setup: JsValue) -> Result<JsValue, JsValue> {
+    Ok(to_js(&catalog::zeros(registry(), &from_js(setup)?)))
+}
+
 /// Formats a setup as a scenario's text.
 #[wasm_bindgen]
 pub fn scenario_text(setup: JsValue) -> Result<String, JsValue> {
@@ -325,10 +332,10 @@ impl Workshop {
         if let Some(reports) = self.engine.reports() {
             Reflect::set(&protocol, &"captions".into(), &to_js(&reports.captions())).expect("a protocol is an object");
         }
-        match registry().find(entry.name) {
-            Ok(entry) => with_details(protocol, entry),
-            Err(_) => protocol,
-        }
+        let Ok(entry) = registry().find(entry.name) else { return protocol };
+        let protocol = with_details(protocol, entry);
+        set_field(&protocol, "zeros", &to_js(&catalog::zeros(registry(), &self.engine.setup())));
+        protocol
     }
 
     /// Returns the network faults: each node's side of a partition, and the groups that cannot reach other groups.

@@ -2,13 +2,13 @@
 
 use crate::engine::{Description, Engine};
 use crate::kit::shop::ITEMS;
-use crate::knob::{Kind, Knob};
+use crate::knob::{Kind, Knob, Zero};
 use crate::lab::classroom::PresetRule;
 use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
 use crate::protocol::{Info, TopologyUse};
 use crate::registry::{Entry, Registry};
 use crate::report::{Category, RollingRestart};
-use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE};
+use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE, Setup};
 use crate::sim::command;
 use crate::topology::SHAPES;
 use serde::Serialize;
@@ -113,6 +113,9 @@ pub struct ProtocolDetails {
     pub rolling_restart: Option<RollingRestart>,
     /// The settings of the classroom preset that depend on the cluster's size or shape.
     pub classroom: &'static [PresetRule],
+    /// The settings in which zero is not taken literally: under the default size and settings in the catalog, and under
+    /// the initial ones in a run's description.
+    pub zeros: Vec<ZeroEntry>,
 }
 
 impl From<&Entry> for ProtocolDetails {
@@ -131,6 +134,7 @@ impl From<&Entry> for ProtocolDetails {
             items,
             rolling_restart,
             classroom: entry.classroom,
+            zeros: zero_entries(entry, &entry.default_setup()),
         }
     }
 }
@@ -162,6 +166,45 @@ pub struct KnobEntry {
     pub live: bool,
     /// The heading under which the page shows the setting.
     pub group: &'static str,
+}
+
+/// What zero stands for in one setting, given the other settings.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ZeroEntry {
+    /// The setting's name.
+    pub setting: &'static str,
+    /// The zero as written in a scenario: `0`, or `0ms` for a duration.
+    pub zero: &'static str,
+    /// `profile`, `automatic` (it follows from other settings or from the operating system) or `no-limit`.
+    #[cfg_attr(test, ts(type = "'profile' | 'automatic' | 'no-limit'"))]
+    pub kind: &'static str,
+    /// The value that takes effect, as written in a scenario, such as `3` or `500ms`. Absent if there is no limit.
+    pub value: Option<String>,
+    /// The name of the switch that turns the feature off, which a user may expect zero to do.
+    pub switch: Option<&'static str>,
+}
+
+/// Returns the settings in which zero is not taken literally, each with what it stands for in `setup`, whether or not
+/// it is zero there. Returns none if the setup's protocol or settings are invalid.
+pub fn zeros(registry: &Registry, setup: &Setup) -> Vec<ZeroEntry> {
+    registry.find(&setup.protocol).map(|entry| zero_entries(entry, setup)).unwrap_or_default()
+}
+
+fn zero_entries(entry: &Entry, setup: &Setup) -> Vec<ZeroEntry> {
+    entry.zeros(setup).into_iter().map(|(knob, meaning)| zero_entry(&knob, meaning)).collect()
+}
+
+fn zero_entry(knob: &Knob, meaning: Zero) -> ZeroEntry {
+    let (kind, switch) = match meaning {
+        Zero::Profile { switch, .. } => ("profile", switch),
+        Zero::Automatic(_) => ("automatic", None),
+        Zero::NoLimit => ("no-limit", None),
+    };
+    let zero = if matches!(knob.kind, Kind::Time(..)) { "0ms" } else { "0" };
+    let value = meaning.value().map(|value| knob.text(value));
+    ZeroEntry { setting: knob.name, zero, kind, value, switch }
 }
 
 /// Returns the catalog of the built-in protocols.

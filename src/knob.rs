@@ -63,6 +63,33 @@ pub enum Value {
     Switch(bool),
 }
 
+/// What zero stands for in a setting that does not take it literally.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Zero {
+    /// The value of the selected profile.
+    Profile {
+        /// The value that takes effect.
+        value: Value,
+        /// The name of the switch that turns the feature off, which a user may expect zero to do.
+        switch: Option<&'static str>,
+    },
+    /// A value that follows from the other settings, or from the operating system.
+    Automatic(Value),
+    /// No limit.
+    NoLimit,
+}
+
+impl Zero {
+    /// Returns the value that takes effect, or `None` if there is no limit.
+    pub fn value(self) -> Option<Value> {
+        match self {
+            Self::Profile { value, .. } | Self::Automatic(value) => Some(value),
+            Self::NoLimit => None,
+        }
+    }
+}
+
 /// The distribution of one-way message latency.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Latency {

@@ -17,7 +17,7 @@ pub use list::Registry;
 use crate::engine::reports::questions::Conclusion;
 use crate::engine::{Engine, Run, branches};
 use crate::kit::content::Content;
-use crate::knob::{Knob, Problem};
+use crate::knob::{Knob, Problem, Zero};
 use crate::lab::classroom::{self, PresetRule};
 use crate::lab::what_if::Model;
 use crate::lab::{self, Outcome, Plan, TrialReport};
@@ -119,6 +119,7 @@ pub struct Entry {
     pub can_add_nodes: bool,
     /// See [`Protocol::ROLLING_RESTART`].
     pub rolling_restart: Option<RollingRestart>,
+    zero_meaning: fn(&Settings, &str) -> Option<Zero>,
     check: fn(&Setup) -> Result<(), Problems>,
     begin: fn(&Setup) -> Result<Box<dyn Engine>, Problems>,
     trials: Trials,
@@ -147,6 +148,7 @@ impl Entry {
             topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,
             rolling_restart: P::ROLLING_RESTART,
+            zero_meaning: P::zero_meaning,
             check,
             begin: begin_recorded::<P>,
             trials: run_trials::<P>,
@@ -200,6 +202,21 @@ impl Entry {
     /// simulator.
     pub fn knobs(&self) -> Vec<Knob> {
         knobs(&self.info)
+    }
+
+    /// Returns the settings in which zero is not taken literally, each with what it stands for in `setup`. Returns none
+    /// if the setup's settings are invalid.
+    pub(crate) fn zeros(&self, setup: &Setup) -> Vec<(Knob, Zero)> {
+        let knobs = self.knobs();
+        let Ok(settings) = Settings::check(setup, &knobs) else { return Vec::new() };
+        let meaning = |name| (self.zero_meaning)(&settings, name).or_else(|| machine::zero_meaning(name));
+        knobs.into_iter().filter_map(|knob| Some((knob, meaning(knob.name)?))).collect()
+    }
+
+    /// Returns a setup of this protocol with the default size and settings.
+    pub(crate) fn default_setup(&self) -> Setup {
+        let nodes = self.default_nodes.to_string();
+        Setup { protocol: self.info.name.into(), nodes, seed: "1".into(), ..Setup::default() }
     }
 }
 

@@ -200,16 +200,17 @@ impl Question<'_> {
             };
             return others.map(change).collect();
         }
-        let wan = now.get("profile").is_some_and(|profile| profile == "wan");
-        let Some((_, near, far)) = USUAL.iter().find(|(name, ..)| *name == knob) else { return Vec::new() };
-        let usual = if wan { far } else { near };
-        let current = now.get(knob).map_or(*usual, String::as_str);
+        if !AFFECT_DETECTION.contains(&knob) {
+            return Vec::new();
+        }
+        let usual = self.reading.usual_value(knob);
+        let current = now.get(knob).unwrap_or(&usual);
         let known = self.reading.product.knob(knob);
         let differs = |value: &String| {
             known.parse(value).is_ok_and(|value| Ok(value) != known.parse(current) && is_nonzero(known.kind, value))
         };
         let scaled = [0.5, 2.0, 4.0].into_iter().filter_map(|factor| scaled(current, factor));
-        let values = std::iter::once(usual.to_string()).chain(scaled).map(|value| within(known.kind, &value));
+        let values = std::iter::once(usual.clone()).chain(scaled).map(|value| within(known.kind, &value));
         let in_ms = self.reading.product.keys.iter().any(|known| known.role == Role::Milliseconds(knob));
         let written = |value: &String| match parse_duration(value) {
             Some(time) if in_ms => (time.micros() / 1_000).to_string(),
@@ -222,19 +223,18 @@ impl Question<'_> {
     }
 }
 
-/// The settings that can affect crash detection, each with its LAN and WAN default. Those of Redis and Cassandra are
-/// the same for both.
-const USUAL: [(&str, &str, &str); 10] = [
-    ("phi-convict-threshold", "8", "8"),
-    ("node-timeout", "15s", "15s"),
-    ("probe-interval", "1s", "5s"),
-    ("probe-timeout", "500ms", "3s"),
-    ("suspicion-mult", "4", "6"),
-    ("gossip-interval", "200ms", "500ms"),
-    ("gossip-nodes", "3", "4"),
-    ("retransmit-mult", "4", "4"),
-    ("push-pull-interval", "30s", "60s"),
-    ("indirect-checks", "3", "3"),
+/// The settings that can affect crash detection.
+const AFFECT_DETECTION: [&str; 10] = [
+    "phi-convict-threshold",
+    "node-timeout",
+    "probe-interval",
+    "probe-timeout",
+    "suspicion-mult",
+    "gossip-interval",
+    "gossip-nodes",
+    "retransmit-mult",
+    "push-pull-interval",
+    "indirect-checks",
 ];
 
 /// Returns whether `value` is nonzero. Zero means "use the profile's default", so it is not worth trying.

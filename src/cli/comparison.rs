@@ -11,11 +11,13 @@ use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::registry::Registry;
 use crate::settings::Setup;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// One combination and its runs.
 struct Row<'a> {
     setup: &'a Setup,
+    /// The setup's settings, as the table shows them.
+    knobs: BTreeMap<String, String>,
     runs: &'a Outcomes,
     has_detector: bool,
     has_crashed: bool,
@@ -37,6 +39,7 @@ pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes:
     let detectors: Vec<_> = protocols.iter().copied().filter(|name| has_failure_detector(registry, name)).collect();
     let rows = cells.iter().zip(outcomes).enumerate().map(|(position, (Cell { setup, .. }, runs))| Row {
         setup,
+        knobs: super::zeros::readable_settings(registry, setup),
         runs,
         has_detector: detectors.contains(&&setup.protocol),
         has_crashed: crashes.of_cell(position).is_some(),
@@ -63,9 +66,9 @@ pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes:
 
 impl Row<'_> {
     fn settings(&self) -> Vec<(&str, &str)> {
-        let Setup { protocol, nodes, knobs, .. } = self.setup;
+        let Setup { protocol, nodes, .. } = self.setup;
         let basics = [("protocol", &**protocol), ("nodes", nodes), ("topology", Described::new(self.setup).topology)];
-        basics.into_iter().chain(knobs.iter().map(|(name, value)| (&**name, &**value))).collect()
+        basics.into_iter().chain(self.knobs.iter().map(|(name, value)| (&**name, &**value))).collect()
     }
 
     fn setting(&self, name: &str) -> &str {

@@ -11,6 +11,7 @@ use crate::lab::{self, Plan, Until};
 use crate::observe::{Observer, Occasion};
 use crate::protocol::NodeId;
 use crate::protocols::program::{self, Program};
+use crate::registry::Registry;
 use crate::registry::{self, Problems};
 use crate::settings::Setup;
 use crate::sim::Simulation;
@@ -143,10 +144,10 @@ impl Crashes {
     }
 
     /// Prints each combination's first crash, and fails if there was any.
-    pub fn report(&self, cells: &[Cell]) -> Result<(), Failure> {
+    pub fn report(&self, registry: &Registry, cells: &[Cell]) -> Result<(), Failure> {
         for (index, cell) in cells.iter().enumerate() {
             if let Some(crashed) = self.of_cell(index) {
-                diagnostic(format!("error: {}: {crashed}", Described::new(&cell.setup).line()));
+                diagnostic(format!("error: {}: {crashed}", Described::new(&cell.setup).line(registry)));
             }
         }
         if self.0.is_empty() { Ok(()) } else { Err(Failure::Failed) }

@@ -3,8 +3,10 @@
 use super::Failure;
 use super::args::List;
 use super::output::write_json;
-use super::{shorthand, table};
-use crate::catalog::{Catalog, KnobEntry, Limits, MetricEntry, Named, ProtocolEntry, of_registry};
+use super::{shorthand, table, zeros};
+use crate::catalog::{
+    Catalog, KnobEntry, Limits, MetricEntry, Named, ProtocolDetails, ProtocolEntry, ZeroEntry, of_registry,
+};
 use crate::knob::{Problem, nearest};
 use crate::registry::Registry;
 use crate::sim::command::aliases::ALIASES;
@@ -40,12 +42,12 @@ pub fn list(registry: &Registry, args: &List, out: &mut impl Write) -> Result<()
         Some(_) => overview(&catalog),
         None if subject.is_some() => {
             let common = if is_terminal || args.full { format!("\n{}", commands(&catalog)) } else { String::new() };
-            format!("{}{common}", described(&catalog.protocols[0]).trim_start())
+            format!("{}{common}", described(registry, &catalog.protocols[0]).trim_start())
         }
         None if is_terminal && !args.full => overview(&catalog),
         None => format!(
             "PROTOCOLS\n{}\nTOPOLOGIES\n{}\nMETRICS\n{}\nCOMMANDS, each preceded by a time, as in \"10s kill 1\"\n{}",
-            catalog.protocols.iter().map(described).collect::<String>(),
+            catalog.protocols.iter().map(|protocol| described(registry, protocol)).collect::<String>(),
             topologies(&catalog, None),
             metrics(&catalog, None),
             usages(&catalog, None)
@@ -102,7 +104,7 @@ fn common_settings(catalog: &Catalog) -> String {
     )
 }
 
-fn described(protocol: &ProtocolEntry<'_>) -> String {
+fn described(registry: &Registry, protocol: &ProtocolEntry<'_>) -> String {
     let ProtocolEntry { name, label, help, knobs, names, .. } = protocol;
     let mut text = format!("\n{name}: {label}\n{help}\n");
     if !names.messages.is_empty() {
@@ -114,15 +116,19 @@ fn described(protocol: &ProtocolEntry<'_>) -> String {
         text.extend(names.deeds.iter().map(|deed| format!("  {}\n      {}\n", deed.usage, deed.help)));
     }
     text += "\nSettings and their defaults (--set NAME=VALUE)";
-    text.extend(knobs.iter().map(knob));
+    let zeros = registry.find(name).map(|entry| ProtocolDetails::from(entry).zeros).unwrap_or_default();
+    text.extend(knobs.iter().map(|entry| knob(entry, zeros.iter().find(|zero| zero.setting == entry.name))));
     text
 }
 
-fn knob(knob: &KnobEntry) -> String {
+fn knob(knob: &KnobEntry, zero: Option<&ZeroEntry>) -> String {
     let KnobEntry { name, help, source, default, allowed, live, .. } = knob;
     let live = if *live { " Can be changed during a run." } else { "" };
+    let default = zero.filter(|entry| entry.zero == *default).map_or(default.to_string(), zeros::label);
+    let zero = zero.map(|entry| format!(" {}", zeros::explanation(entry))).unwrap_or_default();
     format!(
-        "\n  {name}={default}\n      {help}\n      Values: {allowed}.{live}\n      Source of the default: {source}.\n"
+        "\n  {name}={default}\n      {help}\n      Values: {allowed}.{zero}{live}\n      \
+         Source of the default: {source}.\n"
     )
 }
 

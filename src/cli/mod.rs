@@ -37,6 +37,7 @@ mod topology;
 mod what_if;
 mod wildcards;
 mod world;
+mod zeros;
 
 use crate::knob::Problem;
 use crate::registry::{Registry, SetupError};

@@ -4,7 +4,6 @@ use super::table;
 use crate::lab::Outcome;
 use crate::lab::metrics::{METRICS, Metric, Unit};
 use crate::registry::Registry;
-use crate::settings::Setup;
 
 /// The condition for showing a metric. A nonzero value is always shown.
 #[derive(Clone, Copy)]
@@ -124,9 +123,7 @@ pub fn index(name: &str) -> usize {
 /// Returns whether a protocol has a failure detector. Only a running instance can tell, so this starts a small cluster.
 pub fn has_failure_detector(registry: &Registry, protocol: &str) -> bool {
     let Ok(entry) = registry.find(protocol) else { return false };
-    let nodes = entry.default_nodes.to_string();
-    let setup = Setup { protocol: protocol.into(), nodes, seed: "1".into(), ..Setup::default() };
-    registry.begin(&setup).is_ok_and(|run| run.status().believes)
+    registry.begin(&entry.default_setup()).is_ok_and(|run| run.status().believes)
 }
 
 /// Formats a value in its [`unit()`].

@@ -28,6 +28,7 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     source.warn();
     super::source::warn_about_ignored_loss([&source.setup]);
     registry.check_scenario(&source.text, &source.setup)?;
+    super::zeros::note_all(registry, [&source.setup]);
     super::topology::note_ignored(registry, [&source.setup]);
     let Source { setup, text } = source;
     let mut run = registry.begin(&setup)?;
@@ -35,7 +36,7 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     let Ends { end, reason, answered, told_until } = find_end(registry, &setup, &args.plan, saved)?;
     let error = console::find_error(&setup, Until::Time(answered))?;
     let mut out = BufWriter::new(out);
-    writeln!(out, "{}\n", Described::new(&setup).line())?;
+    writeln!(out, "{}\n", Described::new(&setup).line(registry))?;
     let told = write_log(run.as_mut(), 0, end, &mut out)?;
     let result = run.digest();
     let told = write_log(run.as_mut(), told, answered, &mut out)?;

@@ -61,6 +61,8 @@ pub struct Described<'a> {
     pub topology: &'a str,
     set: &'a BTreeMap<String, String>,
     commands: &'a [String],
+    #[serde(skip)]
+    setup: &'a Setup,
 }
 
 impl<'a> Described<'a> {
@@ -68,14 +70,16 @@ impl<'a> Described<'a> {
         let whole = |text: &str| text.trim().parse().expect("a checked set-up holds numbers");
         let Setup { protocol, nodes, seed, topology, knobs, commands, branches: _, program: _ } = setup;
         let topology = if topology.is_empty() { "mesh" } else { node_names::split(topology).0 };
-        Self { protocol, nodes: whole(nodes), seed: whole(seed), topology, set: knobs, commands }
+        Self { protocol, nodes: whole(nodes), seed: whole(seed), topology, set: knobs, commands, setup }
     }
 
     /// Describes the setup in one line of text.
-    pub fn line(&self) -> String {
+    pub fn line(&self, registry: &Registry) -> String {
         let topology = super::topology::label(self.topology);
         let mut line = format!("{}, {} nodes, {topology}, seed {}", self.protocol, self.nodes, self.seed);
-        self.set.iter().for_each(|(knob, value)| line += &format!(", {knob} {value}"));
+        for (name, value) in super::zeros::readable_settings(registry, self.setup) {
+            line += &format!(", {name} {value}");
+        }
         line
     }
 }

@@ -154,7 +154,7 @@ fn in_words(
     });
     format!(
         "{}\nended at {}: {ending}\n\n{}{}{}{}\ndigest {}\n",
-        described.line(),
+        described.line(registry),
         outcome.at,
         table::columns([const { String::new() }; 4], rows, &[1]),
         if cannot_finish { CAP_FOOTNOTE } else { "" },

@@ -56,7 +56,7 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
         cell.setup.seed = outcomes[0].seed.to_string();
     }
     sweep::print_statistics(registry, &cells, &outcomes, &crashes, None, &args.form, out)?;
-    crashes.report(&cells)
+    crashes.report(registry, &cells)
 }
 
 /// Returns whether a program may have crashed in a run. A crashed node is down at the end, unless it was restarted.

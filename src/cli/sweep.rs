@@ -56,6 +56,7 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
         world::resolve_aliases(registry, setup);
     }
     hints::note_whole_shares(registry, cells.iter().map(|cell| &cell.setup));
+    super::zeros::note_all(registry, cells.iter().map(|cell| &cell.setup));
     super::source::warn_about_ignored_loss(cells.iter().map(|cell| &cell.setup));
     super::topology::note_ignored(registry, cells.iter().map(|cell| &cell.setup));
     hints::note_competing_writes(base);
@@ -80,7 +81,7 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     if args.shard.is_none() {
         print_statistics(registry, &cells, &outcomes, &crashes, plan.until, &args.form, out)?;
     }
-    crashes.report(&cells)
+    crashes.report(registry, &cells)
 }
 
 /// Returns the combinations of one protocol and topology, which all have the commands as written.
@@ -390,7 +391,7 @@ impl<'a> Report<'a> {
         self.cell.setup.protocol == other.cell.setup.protocol
     }
 
-    fn in_words(&self, selection: &Selection) -> String {
+    fn in_words(&self, registry: &Registry, selection: &Selection) -> String {
         let mut endings = BTreeMap::<_, usize>::new();
         for SeedResult { outcome, .. } in self.outcomes {
             let reason = if outcome.ending == Ending::Cap { self.cap_reason } else { report::ending_of(outcome) };
@@ -410,7 +411,7 @@ impl<'a> Report<'a> {
         });
         format!(
             "{}, {} runs\nended: {}\n\n{}{}\ndigest {}\n",
-            self.described.line(),
+            self.described.line(registry),
             self.runs,
             self.error.as_ref().map_or_else(|| ended.join("; "), CrashedRuns::to_string),
             table::columns(HEADING.map(String::from), rows, &[2, 3, 4, 5, 6, 7, 8, 9]),
@@ -435,7 +436,7 @@ fn in_words(registry: &Registry, reports: &[Report<'_>]) -> String {
         let runs =
             group.iter().flat_map(|report| report.outcomes.iter().map(|run| (report.described.nodes, &run.outcome)));
         let selection = Selection::new(registry, &group[0].cell.setup.protocol, runs);
-        tables.extend(group.iter().map(|report| report.in_words(&selection)));
+        tables.extend(group.iter().map(|report| report.in_words(registry, &selection)));
     }
     tables.join("\n")
 }

@@ -76,7 +76,7 @@ pub fn print(
     if args.form.csv {
         return write_csv(&cells[0], CSV_COLUMNS, rows.iter().map(|row| (row.cell, row.csv())), out);
     }
-    let table = table::render(&HEADING, rows.iter().map(Row::text), &[2, 3, 4, 5, 6, 7], Some(0));
+    let table = table::render(&HEADING, rows.iter().map(|row| row.text(registry)), &[2, 3, 4, 5, 6, 7], Some(0));
     Ok(write!(out, "{table}\nIn the first run:{}", Answers::new(Vec::from_iter(example)).text())?)
 }
 
@@ -186,8 +186,8 @@ struct Row<'a> {
 }
 
 impl Row<'_> {
-    fn text(&self) -> Vec<String> {
-        let mut row = vec![self.described.line(), self.question.clone(), self.answered.to_string()];
+    fn text(&self, registry: &Registry) -> Vec<String> {
+        let mut row = vec![self.described.line(registry), self.question.clone(), self.answered.to_string()];
         let number = |value| table::number(Some(value));
         row.extend(match self.seconds {
             Some(Summary { p5, p50, p95, .. }) => [number(p50), format!("{}–{}", number(p5), number(p95))],

@@ -89,12 +89,12 @@ pub fn print(
     }
     limits::note_count(limited_runs);
     if !args.form.json && !args.form.csv {
-        let tables: Vec<_> = reports.iter().map(Report::in_words).collect();
+        let tables: Vec<_> = reports.iter().map(|report| report.in_words(registry)).collect();
         let hint = preset::hint(registry, cells.iter().map(|cell| &cell.setup));
         return Ok(write!(out, "{}{hint}", tables.join("\n"))?);
     }
     for report in &reports {
-        report.remarks().for_each(|remark| note(format!("{}: {remark}", report.described.line())));
+        report.remarks().for_each(|remark| note(format!("{}: {remark}", report.described.line(registry))));
     }
     match reports.as_slice() {
         _ if args.form.csv => write_csv(&reports, out),
@@ -166,7 +166,7 @@ impl<'a> Report<'a> {
         })
     }
 
-    fn in_words(&self) -> String {
+    fn in_words(&self, registry: &Registry) -> String {
         let rows = self.measures.0.iter().map(|(measure, summary)| {
             std::array::from_fn(|column| match column {
                 0 => id(measure),
@@ -177,7 +177,7 @@ impl<'a> Report<'a> {
         });
         format!(
             "{}, {}\n\n{}{}",
-            self.described.line(),
+            self.described.line(registry),
             counted(self.runs, "run"),
             table::columns(HEADING.map(String::from), rows, &[2, 3, 4, 5, 6, 7, 8, 9]),
             self.remarks().map(|remark| remark + "\n").collect::<String>()

@@ -13,8 +13,9 @@ use crate::lab::what_if::{
     Verdict,
 };
 use crate::registry::Registry;
-use crate::report::{Action, Measure, Reason};
+use crate::report::{Action, Measure, Reason, Unit};
 use crate::settings::Setup;
+use crate::sim::command::Timed;
 use crate::time::{Duration, Instant};
 use clap::{Args, value_parser};
 use serde::Serialize;
@@ -108,16 +109,50 @@ pub fn what_if(registry: &Registry, args: &WhatIf, out: &mut impl Write) -> Resu
     let mut report = Report { offer: added, ..measure(registry, [&before, &after], &question, args.runs)? };
     let samples = report.before.samples.iter().chain(&report.after.samples);
     super::limits::note_each(samples.flat_map(|sample| sample.limits.iter().copied()));
+    // An added experiment follows the user's commands, and its own steps belong to what it measures.
+    if report.offer.is_none() {
+        note_later_commands(&report, [&before, &after]);
+    }
     report.error = find_crash(registry, [("before", &before, &report.before), ("after", &after, &report.after)])?;
     if args.json {
         write_json(&report, out)?;
     } else if report.error.is_none() {
         let hint = if args.preset.is_classroom() { String::new() } else { preset::hint(registry, [&before, &after]) };
-        write!(out, "{}{hint}", in_words(&report))?;
+        write!(out, "{}{hint}", in_words(registry, &report))?;
     }
     let Some(Crash { side, seed, error }) = report.error else { return Ok(()) };
     diagnostic(format!("error: {side} the change, with seed {seed}, {error}"));
     Err(Failure::Failed)
+}
+
+/// Prints a note for each measured time within which a later command falls, and names the first such command.
+fn note_later_commands(report: &Report<'_>, setups: [&Setup; 2]) {
+    for (position, Row { asked, .. }) in report.measures.iter().enumerate() {
+        // A latency is timed per request, not from one command.
+        if asked.unit != Unit::Seconds || asked.id == Measure::RequestLatency {
+            continue;
+        }
+        let mut interrupting = Vec::new();
+        for (side, setup) in [&report.before, &report.after].into_iter().zip(setups) {
+            let results = side.samples.iter().map(|sample| sample.results[position]);
+            interrupting.extend(results.filter_map(|result| first_command_within(setup, result)));
+        }
+        let Some((_, command)) = interrupting.iter().min() else { continue };
+        let runs = counted(report.before.samples.len() + report.after.samples.len(), "run");
+        note(format!(
+            "“{command}” falls within “{}” in {} of {runs}, so that result also depends on when the command comes.",
+            label(asked.id),
+            interrupting.len()
+        ));
+    }
+}
+
+/// Returns the first command after the start of a measured time and up to its end, with the command's time.
+fn first_command_within(setup: &Setup, result: Measured) -> Option<(u64, &String)> {
+    // The result of a finished spread is known only after the last command, so `at` can be later than its end.
+    let end = result.value.map_or(result.at, |seconds| result.from + (seconds * 1e6).round() as u64);
+    let commands = setup.commands.iter().filter_map(|text| Some((Timed::parse(text).ok()?.at.micros(), text)));
+    commands.filter(|(at, _)| result.from < *at && *at <= end).min()
 }
 
 /// Returns the first crash of a program on either side.
@@ -172,6 +207,7 @@ fn both_runs(registry: &Registry, args: &WhatIf) -> Result<[Setup; 2], Failure> 
     }
     let only_change = Setup { knobs: [(setting.clone(), value)].into(), commands: Vec::new(), ..setup };
     hints::note_whole_shares(registry, [&only_change]);
+    super::zeros::note_one(registry, &change.after, setting);
     let mut before = args.preset.apply(registry, change.before)?;
     let after = args.preset.apply(registry, change.after)?;
     // Another clock would change the results by itself, so both sides use that of the changed run, as on the page.
@@ -296,7 +332,7 @@ fn missing_verdict(report: &Report<'_>) -> Option<String> {
     measured.any(|one| one.verdict == Verdict::Unknown).then_some(advice)
 }
 
-fn in_words(report: &Report<'_>) -> String {
+fn in_words(registry: &Registry, report: &Report<'_>) -> String {
     let [window, horizon] = [report.scope.window, report.scope.horizon].map(Duration::from_micros);
     let figure = |median: Measured| match median.kind {
         Kind::NotWithin => format!("not within {horizon}"),
@@ -336,8 +372,8 @@ fn in_words(report: &Report<'_>) -> String {
     let remarks = if remarks.is_empty() { String::new() } else { format!("\n{}\n", remarks.join("\n")) };
     format!(
         "before: {}\nafter:  {}\nmedians of {}; rates cover {window}\n\n{}{remarks}",
-        report.before.described.line(),
-        report.after.described.line(),
+        report.before.described.line(registry),
+        report.after.described.line(registry),
         counted(report.after.samples.len(), "seed"),
         table::columns(
             ["measure", "role", "before", "after", "unit", "p", "verdict"].map(String::from),

@@ -103,6 +103,7 @@ impl World {
         source.check(registry, &source.setup)?;
         super::source::warn_about_ignored_loss([&source.setup]);
         hints::note_whole_shares(registry, [&source.setup]);
+        super::zeros::note_all(registry, [&source.setup]);
         topology::note_ignored(registry, [&source.setup]);
         resolve_aliases(registry, &mut source.setup);
         Ok(source.setup)

@@ -42,7 +42,7 @@ mod sprint;
 pub use crate::belief::Belief;
 use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
-use crate::knob::Problem;
+use crate::knob::{Problem, Zero};
 pub use crate::names::{CommandId, NodeId, Update};
 use crate::report::RollingRestart;
 use crate::settings::Settings;
@@ -185,6 +185,12 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Returns [`TOPOLOGY`](Self::TOPOLOGY). Override it only if that depends on the run.
     fn topology_use(&self) -> TopologyUse {
         Self::TOPOLOGY
+    }
+
+    /// Returns what zero stands for in the setting `name`, given the other `settings`, or `None` if it is taken
+    /// literally. The page and the command line show the result in place of the zero.
+    fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
+        None
     }
 
     /// Returns the protocol reconfigured with `settings`, after a setting or the cluster size changed during a run.

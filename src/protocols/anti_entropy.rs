@@ -15,7 +15,7 @@ use crate::fingerprint::Fingerprint;
 use crate::kit::content::{Content, GRACE, MERGE};
 use crate::kit::repair::{self, DIRECTIONS, Exchange};
 use crate::kit::table::{Keys, Told, VALUE_BYTES};
-use crate::knob::{Kind, Knob, Problem};
+use crate::knob::{Kind, Knob, Problem, Zero};
 use crate::protocol::{
     Alarm, Context, Info, Knowledge, NodeId, Order, Portable, Protocol, Reporter, Start, Update, View, Wire,
 };
@@ -77,6 +77,10 @@ impl Protocol for AntiEntropy {
         let exchange = Exchange::new(settings, "mode", keys)?;
         let replicas = Replicas::new(settings, exchange, keys, true);
         Ok(Self { interval: settings.time("interval"), replicas, preloaded })
+    }
+
+    fn zero_meaning(_: &Settings, name: &str) -> Option<Zero> {
+        (name == repair::BUDGET.name).then_some(Zero::NoLimit)
     }
 
     fn node(&self, _: NodeId) -> Replica {

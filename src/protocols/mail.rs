@@ -17,7 +17,7 @@ use crate::fingerprint::Fingerprint;
 use crate::kit::content::{Content, GRACE, MERGE, Payload};
 use crate::kit::repair::{self, Exchange};
 use crate::kit::table::{HEADER_BYTES, Keys, Told, VALUE_BYTES, told_bytes};
-use crate::knob::{Knob, Problem};
+use crate::knob::{Knob, Problem, Zero};
 use crate::protocol::{
     Alarm, Context, Info, Knowledge, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter, Shape, Silence,
     Start, Update, View, Wire,
@@ -89,6 +89,10 @@ impl Protocol for Mail {
             repair_armed: settings.on(repair::SWITCH.name),
             value_bytes: settings.int(VALUE_BYTES.name),
         })
+    }
+
+    fn zero_meaning(_: &Settings, name: &str) -> Option<Zero> {
+        (name == repair::BUDGET.name).then_some(Zero::NoLimit)
     }
 
     fn node(&self, _: NodeId) -> Replica {

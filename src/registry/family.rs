@@ -9,7 +9,7 @@ mod reporter;
 
 use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
-use crate::knob::Problem;
+use crate::knob::{Problem, Zero};
 use crate::protocol::{
     Alarm, Answer, Belief, Connection, Context, Deed, Group, Info, Knowledge, MessageKind, NodeId, Note, Order,
     Protocol, Range, Reporter, Ring, Silence, Start, TopologyUse, Update, Urgency, View, Wire,
@@ -244,6 +244,13 @@ macro_rules! family {
 
             fn silence(&self) -> Silence {
                 match self { $(Self::$name(protocol) => protocol.silence(),)* }
+            }
+
+            fn zero_meaning(settings: &Settings, setting: &str) -> Option<Zero> {
+                match &*settings.protocol {
+                    $(name if name == <$protocol>::INFO.name => <$protocol>::zero_meaning(settings, setting),)*
+                    _ => wrong_protocol(),
+                }
             }
 
             fn horizon(settings: &Settings) -> Option<Duration> {

@@ -14,11 +14,16 @@
 //! Reading a message from the inbox takes one processing time, and so does handling each deferred (put-aside) part. The
 //! `inbox` setting is the capacity of each of the three queues.
 
-use crate::knob::{Kind, Knob};
+use crate::knob::{Kind, Knob, Zero};
 use crate::protocol::{NodeId, Urgency, Wire};
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
+
+/// Returns what zero stands for in one of [`KNOBS`], or `None` if it is taken literally.
+pub(crate) fn zero_meaning(name: &str) -> Option<Zero> {
+    (name == "capacity").then_some(Zero::NoLimit)
+}
 
 /// The settings that apply to all machines.
 #[doc(alias = "SETTINGS")]

@@ -121,7 +121,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("cli", &["advise", "observe", "protocol", "protocols::program", "report::Reason", "text", "topology"]),
     ("cli::answer", &["report::Estimate"]),
     ("cli::sweep_measures", &["report::Measure"]),
-    ("cli::what_if", &["report::Action", "report::Measure"]),
+    ("cli::what_if", &["report::Action", "report::Measure", "report::Unit"]),
     ("grade", &["text"]),
     ("protocols::program", &["text"]),
     ("bin", &["cli", "registry"]),

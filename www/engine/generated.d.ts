@@ -1870,7 +1870,12 @@ export type ProtocolDetails = {
   /** The rolling restart that the page offers, if any. */
   rolling_restart: RollingRestart | null,
   /** The settings of the classroom preset that depend on the cluster's size or shape. */
-  classroom: Array<PresetRule>, };
+  classroom: Array<PresetRule>,
+  /**
+   * The settings in which zero is not taken literally: under the default size and settings in the catalog, and under
+   * the initial ones in a run's description.
+   */
+  zeros: Array<ZeroEntry>, };
 
 /** The description of a protocol. */
 export type ProtocolEntry = {
@@ -2872,6 +2877,19 @@ export type WriteStamp = {
   node: NodeId,
   /** The number of the write among the writer's own. */
   version: number, };
+
+/** What zero stands for in one setting, given the other settings. */
+export type ZeroEntry = {
+  /** The setting's name. */
+  setting: string,
+  /** The zero as written in a scenario: `0`, or `0ms` for a duration. */
+  zero: string,
+  /** `profile`, `automatic` (it follows from other settings or from the operating system) or `no-limit`. */
+  kind: 'profile' | 'automatic' | 'no-limit',
+  /** The value that takes effect, as written in a scenario, such as `3` or `500ms`. Absent if there is no limit. */
+  value: string | null,
+  /** The name of the switch that turns the feature off, which a user may expect zero to do. */
+  switch: string | null, };
 
 export type SeriesColumn =
   | "at"

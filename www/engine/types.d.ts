@@ -271,6 +271,8 @@ export interface Glue extends ClusterGlue {
   /** Returns whether such a run has a partition or a cut that discards its TCP messages. */
   discardsAtPartitions(setup: Setup): boolean;
   check(setup: Setup): Problem[];
+  /** Returns what zero stands for in each setting that does not take it literally. Empty if a setting is invalid. */
+  zeros(setup: Setup): Rust.ZeroEntry[];
   forecast(setup: Setup): Forecast;
   cells(setup: Setup, axes: { name: string; values: string }[]): Cell[];
   /** Like `cells`, but adapts the commands to each size, and fills unset settings from the classroom preset. */

@@ -1,7 +1,8 @@
 //! The result of matching an input against a schema, with the outcome for each key.
 
 use super::product::Product;
-use crate::knob::parse_duration;
+use crate::knob::{Zero, parse_duration};
+use crate::registry;
 use crate::time::Duration;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -76,11 +77,27 @@ impl Reading {
     pub fn probes(&self, change: Option<(&str, &str)>) -> (Duration, Duration) {
         let mut knobs = self.all_knobs(2);
         knobs.extend(change.map(|(knob, value)| (knob.to_string(), value.to_string())));
-        let wan = knobs.get("profile").is_some_and(|profile| profile == "wan");
-        let usual = if wan { (Duration::from_secs(5), Duration::from_secs(3)) } else { NEAR_PROBES };
-        let set =
-            |knob: &str| knobs.get(knob).and_then(|text| parse_duration(text)).filter(|time| *time > Duration::ZERO);
-        (set("probe-interval").unwrap_or(usual.0), set("probe-timeout").unwrap_or(usual.1))
+        let time = |knob: &str, without_probes: Duration| {
+            let set = knobs.get(knob).and_then(|text| parse_duration(text)).filter(|time| *time > Duration::ZERO);
+            set.or_else(|| parse_duration(&self.profile_value(knob)?)).unwrap_or(without_probes)
+        };
+        (time("probe-interval", NO_PROBES.0), time("probe-timeout", NO_PROBES.1))
+    }
+
+    /// Returns the value of a setting in the selected memberlist profile, or `None` if it takes none from a profile.
+    pub(crate) fn profile_value(&self, name: &str) -> Option<String> {
+        let entry = registry::find(self.product.protocol).ok()?;
+        let mut setup = entry.default_setup();
+        setup.knobs.extend(self.all_knobs(2).remove_entry("profile"));
+        match entry.zeros(&setup).into_iter().find(|(knob, _)| knob.name == name)? {
+            (knob, Zero::Profile { value, .. }) => Some(knob.text(value)),
+            _ => None,
+        }
+    }
+
+    /// Returns the value that a setting has unless the input or the product sets it.
+    pub(crate) fn usual_value(&self, name: &str) -> String {
+        self.profile_value(name).unwrap_or_else(|| self.product.knob(name).default.into())
     }
 
     /// Returns the settings that the product hard-codes, for a cluster of `members` nodes.
@@ -98,5 +115,5 @@ impl Reading {
     }
 }
 
-/// The probe interval and timeout of memberlist's LAN profile.
-const NEAR_PROBES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_millis(500));
+/// What stands in for the probe interval and timeout in a product without probes, such as Redis.
+const NO_PROBES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_millis(500));

@@ -17,6 +17,15 @@ const EXPIRY: Duration = Duration::from_secs(300);
 /// Cassandra's `internode_streaming_tcp_user_timeout`.
 const STREAMING_USER_TIMEOUT: Duration = Duration::from_secs(300);
 
+/// Returns the limit of Linux that applies if the TCP timeout `name` is zero, or `None` for any other setting.
+pub(super) fn linux_limit(name: &str) -> Option<Duration> {
+    match name {
+        "tcp-connect-timeout" => Some(Connection::LINUX_CONNECT_TIMEOUT),
+        "tcp-user-timeout" => Some(Connection::LINUX_TIMEOUT),
+        _ => None,
+    }
+}
+
 /// A node's connections to each peer. Gossip has its own, so it never waits behind data.
 #[derive(Clone, Copy, Debug)]
 pub struct Connections {
@@ -27,14 +36,14 @@ pub struct Connections {
 
 impl Connections {
     pub fn new(settings: &Settings) -> Self {
-        let timeout = |knob, system_default| match settings.time(knob) {
-            Duration::ZERO => system_default,
+        let timeout = |knob| match settings.time(knob) {
+            Duration::ZERO => linux_limit(knob).expect("the name of a TCP timeout"),
             timeout => timeout,
         };
         let urgent = Connection::PERSISTENT
-            .connect_timeout(timeout("tcp-connect-timeout", Connection::LINUX_CONNECT_TIMEOUT))
+            .connect_timeout(timeout("tcp-connect-timeout"))
             .redial(REDIAL)
-            .user_timeout(timeout("tcp-user-timeout", Connection::LINUX_TIMEOUT))
+            .user_timeout(timeout("tcp-user-timeout"))
             .deadline(EXPIRY);
         Self { urgent, opens_streams: settings.has_full_tcp() }
     }

@@ -53,7 +53,7 @@ use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
 use crate::kit::phi::Rhythm;
 use crate::kit::views::Views;
-use crate::knob::Problem;
+use crate::knob::{Problem, Value, Zero};
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range,
     Reporter, Ring, Start, TopologyUse, Update, View, Wire,
@@ -226,6 +226,10 @@ impl Protocol for Cassandra {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
+    }
+
+    fn zero_meaning(_: &Settings, name: &str) -> Option<Zero> {
+        connections::linux_limit(name).map(|limit| Zero::Automatic(Value::Time(limit)))
     }
 
     fn horizon(settings: &Settings) -> Option<Duration> {

@@ -49,7 +49,7 @@ use super::swim::{self, JOIN, LEAVE};
 use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::kit::table::{Keys, Table, Told};
-use crate::knob::Problem;
+use crate::knob::{Problem, Zero};
 use crate::protocol::{
     Alarm, Answer, Belief, CommandId, Connection, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId,
     Note, Order, Protocol, Reporter, Shape, Start, TopologyUse, Update, Urgency, View, Wire,
@@ -207,6 +207,12 @@ impl Protocol for Consul {
             is_legacy: !settings.has_full_tcp(),
             centres,
         })
+    }
+
+    fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
+        // Join addresses are counted within a LAN pool, for which the first datacenter's stands.
+        let lan = Datacentres::new(settings).lan_settings(settings, 0).ok()?;
+        Serf::zero_meaning(&lan, name)
     }
 
     fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {

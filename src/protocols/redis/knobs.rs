@@ -3,7 +3,7 @@
 use super::slots::Slots;
 use super::{MAX_NODES, Millis, Standing};
 use crate::dice::{Dice, Purpose};
-use crate::knob::{Kind, Knob, Problem};
+use crate::knob::{Kind, Knob, Problem, Value, Zero};
 use crate::protocol::NodeId;
 use crate::settings::{self, Settings};
 use crate::time::Duration;
@@ -107,16 +107,15 @@ impl Config {
             return Err(Problem::new("nodes", message));
         }
         let present = settings::present(settings);
-        let (wanted, replicas) = (settings.int("masters"), settings.int("replicas"));
-        let masters = if wanted > 0 { wanted.min(present) } else { (present / (1 + replicas)).max(1) };
-        let [timeout, ping_interval] =
-            ["node-timeout", "ping-interval"].map(|name| (settings.time(name).micros() / 1_000) as Millis);
+        let wanted = settings.int("masters");
+        let masters = if wanted > 0 { wanted.min(present) } else { automatic_masters(settings) };
+        let [timeout, ping_interval] = ["node-timeout", "ping-interval"].map(|name| millis(settings, name));
         Ok(Self {
             nodes: settings.nodes,
             present,
             masters,
             timeout,
-            ping_interval: if ping_interval == 0 { timeout / 2 } else { ping_interval },
+            ping_interval: if ping_interval == 0 { automatic_ping_interval(settings) } else { ping_interval },
             told: settings.int("ping-gossip"),
             validity: settings.int("replica-validity-factor"),
             barrier: settings.int("migration-barrier"),
@@ -163,6 +162,31 @@ impl Config {
         }
         let master = 1 + (node.number() - 1 - self.masters) % self.masters;
         Standing { epoch: master, ..standing }.under(NodeId::new(master))
+    }
+}
+
+fn millis(settings: &Settings, name: &str) -> Millis {
+    (settings.time(name).micros() / 1_000) as Millis
+}
+
+fn automatic_masters(settings: &Settings) -> u32 {
+    (settings::present(settings) / (1 + settings.int("replicas"))).max(1)
+}
+
+fn automatic_ping_interval(settings: &Settings) -> Millis {
+    millis(settings, "node-timeout") / 2
+}
+
+/// See [`Protocol::zero_meaning`](crate::protocol::Protocol::zero_meaning).
+pub(super) fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
+    match name {
+        "masters" => Some(Zero::Automatic(Value::Int(automatic_masters(settings).into()))),
+        "ping-interval" => {
+            let interval = Duration::from_millis(automatic_ping_interval(settings).into());
+            Some(Zero::Automatic(Value::Time(interval)))
+        }
+        "replica-validity-factor" => Some(Zero::NoLimit),
+        _ => None,
     }
 }
 

@@ -61,7 +61,7 @@ mod view;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
-use crate::knob::Problem;
+use crate::knob::{Problem, Zero};
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range,
     Reporter, Ring, Silence, Start, TopologyUse, Update, View, Wire,
@@ -214,6 +214,10 @@ impl Protocol for Redis {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
+    }
+
+    fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
+        knobs::zero_meaning(settings, name)
     }
 
     fn horizon(settings: &Settings) -> Option<Duration> {

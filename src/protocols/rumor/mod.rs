@@ -25,7 +25,7 @@ use crate::kit::content::{self, Content, GRACE, Payload, Rule};
 use crate::kit::few::Few;
 use crate::kit::repair::{self, Direction, Exchange};
 use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, Told, Updates, VALUE_BYTES, told_bytes};
-use crate::knob::Problem;
+use crate::knob::{Problem, Zero};
 use crate::protocol::{
     Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter, Shape,
     Silence, Sprint, Start, Update, View, Wire,
@@ -206,6 +206,10 @@ impl<V: Payload> Protocol for RumorOf<V> {
             merge: Content::rule(settings),
             grace: settings.time(GRACE.name),
         })
+    }
+
+    fn zero_meaning(_: &Settings, name: &str) -> Option<Zero> {
+        (name == "limit" || name == repair::BUDGET.name).then_some(Zero::NoLimit)
     }
 
     fn node(&self, _: NodeId) -> Node<V> {

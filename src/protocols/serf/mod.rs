@@ -43,7 +43,7 @@ use crate::kit::broadcast_queue::BroadcastQueue;
 use crate::kit::lamport::Lamport;
 use crate::kit::table::Table;
 use crate::kit::views::Views;
-use crate::knob::Problem;
+use crate::knob::{Problem, Zero};
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Deed, Effect, Info, Knowledge, Known, Needs, NodeId, Note, Order, Protocol,
     Reporter, Start, TopologyUse, Update, Urgency, View, Wire,
@@ -175,6 +175,10 @@ impl Protocol for Serf {
             tombstone_timeout: settings.time("tombstone-timeout"),
             lingers: LEAVE_PROPAGATE_DELAY,
         })
+    }
+
+    fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
+        Swim::zero_meaning(settings, name)
     }
 
     fn grow(&self, _: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {

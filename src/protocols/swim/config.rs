@@ -5,7 +5,7 @@
 
 use super::wire::{self, Format};
 use crate::kit::suspicion::Terms;
-use crate::knob::{Kind, Knob, Problem, joined};
+use crate::knob::{Kind, Knob, Problem, Value, Zero, joined};
 use crate::settings::{ABSENT, Settings, present};
 use crate::time::Duration;
 use crate::topology::Shape;
@@ -101,6 +101,40 @@ const LOCAL: Profile = Profile {
     ..LAN
 };
 
+impl Profile {
+    fn of(settings: &Settings) -> Self {
+        match settings.choice("profile") {
+            "wan" => WAN,
+            "local" => LOCAL,
+            _ => LAN,
+        }
+    }
+}
+
+/// See [`Protocol::zero_meaning`](crate::protocol::Protocol::zero_meaning).
+pub(super) fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
+    let int = |number: u32| Value::Int(number.into());
+    if name == "contacts" {
+        // The nodes of a cluster that starts unformed all join through node 1.
+        return Some(Zero::Automatic(int(if settings.on("formed") { settings.nodes } else { 1 })));
+    }
+    let profile = Profile::of(settings);
+    let (value, switch) = match name {
+        "probe-interval" => (Value::Time(profile.probe_interval), None),
+        "probe-timeout" => (Value::Time(profile.probe_timeout), None),
+        "indirect-checks" => (int(profile.indirect_checks), Some("indirect")),
+        "tcp-timeout" => (Value::Time(profile.tcp_timeout), None),
+        "suspicion-mult" => (int(profile.suspicion_mult), Some("suspicion")),
+        "gossip-interval" => (Value::Time(profile.gossip_interval), Some("gossip")),
+        "gossip-nodes" => (int(profile.gossip_nodes), Some("gossip")),
+        "gossip-to-the-dead" => (Value::Time(profile.gossip_to_the_dead), None),
+        "retransmit-mult" => (int(profile.retransmit_mult), None),
+        "push-pull-interval" => (Value::Time(profile.push_pull_interval), Some("anti-entropy")),
+        _ => return None,
+    };
+    Some(Zero::Profile { value, switch })
+}
+
 impl Config {
     /// Reads the settings. Returns an error if the topology is not a full mesh, node IDs do not fit in 16 bits, or a
     /// nonzero timing setting is below 1 ms.
@@ -123,11 +157,7 @@ impl Config {
     }
 
     fn read(settings: &Settings) -> Self {
-        let profile = match settings.choice("profile") {
-            "wan" => WAN,
-            "local" => LOCAL,
-            _ => LAN,
-        };
+        let profile = Profile::of(settings);
         let int = |name, default| Some(settings.int(name)).filter(|number| *number > 0).unwrap_or(default);
         let time = |name, default| Some(settings.time(name)).filter(|time| *time > Duration::ZERO).unwrap_or(default);
         let probe_interval = time("probe-interval", profile.probe_interval);

@@ -65,7 +65,7 @@ use crate::kit::deck::Deck;
 use crate::kit::suspicion::{Suspicion, Suspicions};
 use crate::kit::table::Table;
 use crate::kit::views::Views;
-use crate::knob::Problem;
+use crate::knob::{Problem, Zero};
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Info, Knowledge, Known, Means, NodeId, Order, Protocol, Reporter, Request,
     Start, TopologyUse, Update, Urgency, View, Wire,
@@ -198,6 +198,10 @@ impl Protocol for Swim {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
+    }
+
+    fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
+        config::zero_meaning(settings, name)
     }
 
     fn grow(&self, _: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<Standing>) {

@@ -24,6 +24,7 @@ mod topologies;
 mod unfinished;
 mod verdicts;
 mod what_if;
+mod zeros;
 
 use serde_json::Value;
 use std::fs;

@@ -28,3 +28,19 @@ fn a_quorum_without_a_gain_is_explained() {
     let text = Lab::new("what-if-overlap").text("what-if --protocol riak --nodes 6 --change w=3 --runs 8");
     assert!(text.contains("Stale reads: R + W > N with both values"), "{text}");
 }
+
+#[test]
+fn a_later_command_within_a_measured_time_gets_a_warning() {
+    let lab = Lab::new("what-if-later-command");
+    let ask = |kill: &str| {
+        let commands = format!("--at '0s inject 1' --at '{kill} kill 3'");
+        lab.exits(0, &format!("what-if anti-entropy -n 20 {commands} --change interval=2s --runs 2 --json"))
+    };
+    let (out, err) = ask("500ms");
+    assert!(err.contains("“500ms kill 3” falls within “Time to reach everyone” in 4 of 4 runs"), "{err}");
+    let report: serde_json::Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(report["after"]["commands"], serde_json::json!(["0s inject 1", "500ms kill 3"]));
+    // By then, the spread has ended.
+    let (_, err) = ask("60s");
+    assert!(!err.contains("falls within"), "{err}");
+}

@@ -11,20 +11,6 @@ use serde::Serialize;
 /// The settings that largely decide how soon a crash is detected.
 const DECISIVE: [&str; 4] = ["probe-interval", "suspicion-mult", "node-timeout", "phi-convict-threshold"];
 
-/// Each setting's value in memberlist's `DefaultLANConfig`, `DefaultWANConfig` and `DefaultLocalConfig`.
-const PROFILES: [(&str, [&str; 3]); 10] = [
-    ("gossip-interval", ["200ms", "500ms", "100ms"]),
-    ("gossip-nodes", ["3", "4", "3"]),
-    ("gossip-to-the-dead", ["30s", "60s", "15s"]),
-    ("indirect-checks", ["3", "3", "1"]),
-    ("probe-interval", ["1s", "5s", "1s"]),
-    ("probe-timeout", ["500ms", "3s", "200ms"]),
-    ("push-pull-interval", ["30s", "60s", "15s"]),
-    ("retransmit-mult", ["4", "4", "2"]),
-    ("suspicion-mult", ["4", "6", "3"]),
-    ("tcp-timeout", ["10s", "30s", "1s"]),
-];
-
 /// Where the value of a setting comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -133,11 +119,8 @@ impl Matcher<'_> {
     fn default_value(&self, key: &Key, knob: &str) -> String {
         let product = self.reading.product;
         let knobs = self.reading.all_knobs(2);
-        let profile = ["lan", "wan", "local"].iter().position(|name| knobs.get("profile").is_some_and(|it| it == name));
-        let of_profile =
-            PROFILES.iter().find(|(name, _)| *name == knob).filter(|_| ["swim", "serf"].contains(&product.protocol));
-        let default = of_profile.map_or(product.knob(knob).default, |(_, values)| values[profile.unwrap_or(0)]);
-        let value = knobs.get(knob).map_or(default, String::as_str);
+        let default = self.reading.usual_value(knob);
+        let value = knobs.get(knob).unwrap_or(&default).as_str();
         match (key.role, value) {
             (Role::Wan, _) => (value == "wan").to_string(),
             (Role::Unless(_), _) => (value != "true").to_string(),
