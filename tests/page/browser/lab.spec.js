@@ -97,6 +97,133 @@ test('another run on stage replaces the result', async ({ page }) => {
   await expect(lab(page)).not.toContainText(/Rumor|Fanout 1/);
 });
 
+/** Closes the Lab, kills a node of the four on stage, and opens the Lab again. */
+async function killAndReopen(page, alive) {
+  await button(page, words.notice.close).click();
+  await page.keyboard.press('k');
+  await expect(status(page)).toContainText(words.status.up(alive, 4));
+  await page.keyboard.press('q');
+}
+
+const sweepRequests = (page) => page.evaluate(() => window.requestCount('measure') + window.requestCount('trials'));
+
+test('an edited question and its result outlast actions on the stage, but not the system', async ({ page }) => {
+  await page.addInitScript(trackRequests);
+  await open(page, 'nodes 4');
+  await field(page, say.vary).selectOption('loss');
+  await field(page, say.values).fill('0%, 25%, 50%');
+  await field(page, say.sizes[0]).fill('20, 40');
+  await button(page, say.run).click();
+  await expect(headline(page)).toContainText('with packet loss 50%');
+  const [answer, requests] = [await headline(page).textContent(), await sweepRequests(page)];
+  await field(page, say.sizes[0]).fill('20, 40, 80');
+  await killAndReopen(page, 3);
+  await expect(button(page, say.ready.run)).toBeVisible();
+  await expect(field(page, say.values)).toHaveValue('0%, 25%, 50%');
+  await expect(field(page, say.sizes[0])).toHaveValue('20, 40, 80');
+  await expect(headline(page)).toHaveText(answer);
+  expect(await sweepRequests(page)).toBe(requests);
+
+  await page.keyboard.press('Escape');
+  await page.locator('#title button').first().click();
+  await page.getByRole('button', { name: /^SWIM/ }).click();
+  await expect(status(page)).toContainText('of 6 ');
+  await page.keyboard.press('q');
+  await expect(headline(page)).toContainText('Detecting the failure takes');
+});
+
+test('an unedited question follows the stage, and runs again only if it has changed', async ({ page }) => {
+  await page.addInitScript(trackRequests);
+  await open(page, 'nodes 4');
+  const requests = await sweepRequests(page);
+  await killAndReopen(page, 3);
+  await expect(button(page, say.ready.run)).toBeVisible();
+  await expect(button(page, say.ready.size)).toHaveAttribute('aria-pressed', 'true');
+  await expect(headline(page)).toContainText('reaching every node takes');
+  expect(await sweepRequests(page)).toBe(requests);
+
+  await field(page, say.values).fill('7');
+  await button(page, say.ready.run).click();
+  await expect(field(page, say.actionsField[0])).toHaveValue(/^[^\n]*kill[^\n]*\n[^\n]*inject[^\n]*$/);
+  const commands = await field(page, say.actionsField[0]).inputValue();
+  await killAndReopen(page, 2);
+  await expect(field(page, say.actionsField[0])).not.toHaveValue(commands);
+  await expect(button(page, say.ready.run)).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('going back to a measure runs nothing again', async ({ page }) => {
+  await page.addInitScript(trackRequests);
+  await open(page);
+  const answers = {
+    'spread-time': 'reaching every node takes',
+    missed: 'the update misses',
+    'metric:residue': 'Uninformed nodes',
+  };
+  const visitAll = async () => {
+    for (const [id, text] of Object.entries(answers)) {
+      await field(page, say.measure).selectOption(id);
+      await expect(headline(page)).toContainText(text);
+    }
+  };
+  await visitAll();
+  const requests = await sweepRequests(page);
+  await visitAll();
+  expect(await sweepRequests(page)).toBe(requests);
+
+  // The results of other sizes must not come back.
+  await field(page, say.sizes[0]).fill('10, 20');
+  await button(page, say.run).click();
+  await expect(headline(page)).toContainText(/20.nodes/);
+  await field(page, say.measure).selectOption('spread-time');
+  await expect(headline(page)).toContainText(/reaching every node takes.*20.nodes/);
+});
+
+test('varying another setting keeps the chosen measure', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 16');
+  await expect(status(page)).toContainText(/\d/);
+  await page.keyboard.press('q');
+  await button(page, say.ready.falseAlarms).click();
+  await expect(headline(page)).toContainText('false alarms');
+  await field(page, say.vary).selectOption('indirect-checks');
+  await field(page, say.values).fill('1, 2, 3');
+  await lab(page).getByText(say.options).click();
+  await field(page, say.runs).fill('3');
+  await field(page, say.fixed[0]).fill('loss=30%\ntcp-fallback=false');
+  await button(page, say.run).click();
+  await expect(headline(page)).toContainText('with indirect checks 1');
+  await expect(headline(page)).toContainText('false alarms per minute');
+  await field(page, say.measure).selectOption('detection-time');
+  await expect(headline(page)).toContainText('Detecting the failure');
+  await field(page, say.measure).selectOption('false-alarms');
+  await expect(headline(page)).toContainText('false alarms per minute');
+});
+
+test('the control for the axis says which scale is drawn', async ({ page }) => {
+  await open(page);
+  await lab(page).getByText(say.options).click();
+  const axis = field(page, say.axis);
+  const sweep = async (values) => {
+    await field(page, say.values).fill(values);
+    await button(page, say.run).click();
+    await expect(lab(page).locator('code')).toContainText(values);
+  };
+  const expectScale = async (scale) => {
+    await expect(axis).toHaveValue(scale);
+    await expect(lab(page).getByRole('img').getByText('log scale')).toHaveCount(Number(scale === 'logarithmic'));
+  };
+  await expectScale('logarithmic');
+  await field(page, say.vary).selectOption('loss');
+  await field(page, say.sizes[0]).fill('20');
+  await sweep('0%,0.1%,1%,10%,50%');
+  await expectScale('linear');
+  await expect(axis).toBeDisabled();
+  await expect(axis).toHaveAccessibleDescription(say.noLogScale);
+  await sweep('10%,20%');
+  await expectScale('linear');
+  await axis.selectOption('logarithmic');
+  await expectScale('logarithmic');
+});
+
 test('a click outside leaves a sweep running, and Cancel stops the workers and keeps what came', async ({ page }) => {
   await page.addInitScript(trackRequests);
   await open(page, 'nodes 4');

@@ -1,10 +1,12 @@
 // Asks the Lab's questions without its dialog.
 import '../views/document.js';
-import { readAct } from '../../../www/engine/acts.js';
+import { actsOf } from '../../../www/engine/acts.js';
 import { OPENING } from '../../../www/session/opening.js';
-import { changeSetup, commandedSettings } from '../../../www/session/setup.js';
+import { changeSetup } from '../../../www/session/setup.js';
+import { markAsFile } from '../../../www/session/situation.js';
 import { questionAbout, readyQuestions } from '../../../www/tools/lab/ready.js';
 import { Result } from '../../../www/tools/lab/result.js';
+import { stageOf } from '../../../www/tools/lab/stage.js';
 import { experimentOf, headlineOf, methodOf } from '../../../www/tools/lab/wording.js';
 import { answersOf } from '../../../www/worker-parts.js';
 import { loadEngine } from '../lessons/engine.js';
@@ -38,10 +40,22 @@ export const EXPERIMENTS = {
   crash: runAfter({ protocol: 'swim', nodes: '6' }, ['3s kill 3']),
 };
 
+/** Returns what the Lab sees of a run that has played all its commands, or that was opened from a file. */
+export function stageAfter(setup, { isFile = false } = {}) {
+  const engine = new glue.Workshop(setup);
+  const history = { commands: engine.setup().commands, decoded: engine.commands() };
+  const acts = actsOf(history);
+  engine.advance((acts.at(-1)?.at ?? 0) + 1, Infinity);
+  const [protocol, clock] = [protocolOf(setup.protocol), engine.now()];
+  const run = { setup: { ...setup }, protocol, history, acts, clock, shown: engine.frame(clock) };
+  engine.free();
+  if (isFile) markAsFile(run);
+  return stageOf(run);
+}
+
 /** Returns the ready questions for a run, by id. */
-export async function questionsFor(run) {
-  const commanded = commandedSettings({ acts: run.commands.map(readAct), clock: Infinity });
-  const ready = await readyQuestions(worker, { run, protocol: protocolOf(run.protocol), commanded });
+export async function questionsFor(run, options) {
+  const ready = await readyQuestions(worker, stageAfter(run, options));
   return Object.fromEntries(ready.map(({ id, question }) => [id, question]));
 }
 

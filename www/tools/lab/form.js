@@ -7,14 +7,22 @@ import { excesses, SEEDS } from './bounds.js';
 import { METRIC_PREFIX, usualValues } from './question.js';
 import { valuesIn } from './values.js';
 
-/** @import { Asked, Knob, Metric, Problem } from '../../engine/types.js' */
-/** @import { Question } from './types.js' */
+/** @import { Knob, Metric, Problem } from '../../engine/types.js' */
+/** @import { Result } from './result.js' */
+/** @import { Picture, Question } from './types.js' */
 /** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement} Control */
 
 const SETTING = /^([^\s=]+)\s*[=\s]\s*(.+)$/;
 
 export class Form {
   element = el('form', { className: 'lab-form', noValidate: true });
+  /** Whether the user has changed a field since `fill`, even without running the sweep. */
+  isEdited = false;
+  /**
+   * The scale that the user has chosen for this question; undefined leaves it to the values.
+   * @type {boolean | undefined}
+   */
+  wantsLog;
   #controls = {
     knob: el('select', {}),
     values: input(),
@@ -32,6 +40,11 @@ export class Form {
   #knobs = [];
   /** @type {Question | null} */
   #question = null;
+  /**
+   * The results whose measures are listed. They all have the same commands.
+   * @type {Result[]}
+   */
+  #listed = [];
 
   /**
    * @param {Metric[]} metrics
@@ -63,10 +76,16 @@ export class Form {
       el('button', { type: 'submit', className: 'button primary' }, say.run),
     );
     knob.addEventListener('change', () => this.#showKnob());
-    axis.addEventListener('change', chooseAxis);
+    axis.addEventListener('change', () => {
+      this.wantsLog = axis.value === 'logarithmic';
+      chooseAxis();
+    });
     measure.addEventListener('change', () => {
       this.#showEnding();
       chooseMeasure(measure.value);
+    });
+    this.element.addEventListener('input', () => {
+      this.isEdited = true;
     });
     this.element.addEventListener('submit', (event) => {
       event.preventDefault();
@@ -74,8 +93,14 @@ export class Form {
     });
   }
 
-  get isLogarithmic() {
-    return this.#controls.axis.value === 'logarithmic';
+  /** @param {Picture['x']} drawn */
+  showAxis({ log, canBeLog, words: names }) {
+    const { axis } = this.#controls;
+    axis.value = log ? 'logarithmic' : 'linear';
+    axis.disabled = !canBeLog;
+    textBelow(axis, '.hint').textContent = canBeLog ? '' : words.lab.noLogScale;
+    // An axis of names has no scale.
+    showField(axis, names === null);
   }
 
   /**
@@ -87,6 +112,9 @@ export class Form {
     const controls = this.#controls;
     this.#question = question;
     this.#knobs = knobs;
+    this.#listed = [];
+    this.isEdited = false;
+    this.wantsLog = undefined;
     controls.knob.replaceChildren(
       option('', words.lab.onlySize),
       ...knobs.map(({ name, label }) => option(name, label)),
@@ -101,19 +129,35 @@ export class Form {
 
   /**
    * Lists the measures that suit a result's commands, and then the catalog's metrics.
-   * @param {Asked[]} offered
-   * @param {string} selected
+   * @param {Result} result
+   * @param {Result[]} earlier Those of the same runs, whose measures stay in the list.
    */
-  listMeasures(offered, selected) {
+  listMeasures(result, earlier) {
     const { measure } = this.#controls;
-    const measures = offered.map((asked) => option(asked.id, measureWords(asked).label));
+    this.#listed = [result, ...earlier];
+    const offered = new Map(this.#listed.flatMap((one) => one.offered).map((asked) => [asked.id, asked]));
+    const measures = [...offered.values()].map((asked) => option(asked.id, measureWords(asked).label));
     const metrics = this.#metrics.map(({ name, label }) => option(METRIC_PREFIX + name, label));
     measure.replaceChildren(
       el('optgroup', { label: words.lab.groups.measures }, ...measures),
       el('optgroup', { label: words.lab.groups.metrics }, ...metrics),
     );
-    measure.value = selected;
+    measure.value = result.shown;
     this.#showEnding();
+  }
+
+  /**
+   * Returns a measure as it is listed, unless the commands have been edited since.
+   * @param {string} id
+   * @param {string[]} commands
+   * @returns {Question['kept']}
+   */
+  #kept(id, commands) {
+    for (const { question, offered, window } of this.#listed) {
+      const asked = offered.find((one) => one.id === id);
+      if (asked && question.setup.commands.join('\n') === commands.join('\n')) return { asked, window };
+    }
+    return undefined;
   }
 
   /**
@@ -129,7 +173,7 @@ export class Form {
     const malformed = settings.find(({ match }) => !match || valuesIn(match[2]).length > 1);
     const knobs = Object.fromEntries(settings.map(({ match }) => [match?.[1], written(match?.[2] ?? '')]));
     const commands = linesOf(controls.commands);
-    const measure = controls.measure.value || last.measure;
+    const measure = this.#listed.length > 0 ? controls.measure.value : last.measure;
     const isMetric = measure.startsWith(METRIC_PREFIX);
     const hasSameCommands = commands.join('\n') === last.setup.commands.join('\n');
     // The stage's commands were written for its size. Typed ones, like flags, are for the first size.
@@ -142,9 +186,10 @@ export class Form {
       until: isMetric ? textOf(controls.until) : '',
       horizon: isMetric ? '' : written(textOf(controls.horizon)),
       isAboutSize: last.isAboutSize && knob === last.knob,
-      added: hasSameCommands ? last.added : undefined,
+      ...(hasSameCommands && { added: last.added, situation: last.situation }),
       measures: isSameExperiment ? last.measures : isFromStage ? [measure] : undefined,
       window: isSameExperiment ? last.window : undefined,
+      kept: this.#kept(measure, commands),
     };
     const problem = malformed
       ? { field: 'fixed', message: words.lab.refused.setting(malformed.line) }

@@ -1,8 +1,8 @@
 /** The lab: the same run many times over, with one thing changed. */
-import { commandedSettings } from '../../session/setup.js';
 import { Dialog } from '../../ui/dialog.js';
 import { failLoad } from '../../ui/on-demand.js';
 import { words } from '../../words/words.js';
+import { stageOf } from './stage.js';
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
@@ -17,7 +17,7 @@ export default (app) => {
   async function open(handed) {
     const { Lab } = await import('./lab.js').catch(failLoad);
     if (made?.said !== words) made = { said: words, lab: new Lab(app, dialog) };
-    made.lab.open({ run: app.done, protocol: app.protocol, commanded: commandedSettings(app.run) }, handed);
+    made.lab.open(stageOf(app.run), handed);
   }
   return {
     actions: {

@@ -8,7 +8,7 @@ import { topologyKnob } from './question.js';
 import { questionAbout, readyQuestions } from './ready.js';
 import { Result } from './result.js';
 
-/** @import { Question, Reading, Stage } from './types.js' */
+/** @import { Question, Reading, Ready, Stage } from './types.js' */
 
 /** The shortest time between two drawings of a running sweep. */
 const REDRAW_MS = 250;
@@ -24,10 +24,22 @@ export class Lab {
   #stage = null;
   /** @type {Result | null} */
   #result = null;
+  /**
+   * Finished sweeps with the same runs as `#result`, each of other measures.
+   * @type {Result[]}
+   */
+  #earlier = [];
+  /**
+   * The ready question that the form was filled with, if any.
+   * @type {Ready | null}
+   */
+  #ready = null;
   /** @type {Reading | null} */
   #reading = null;
   /** Aborted when another question replaces the current one. */
   #asking = new AbortController();
+  /** Aborted when the Lab opens again before its ready questions have arrived. */
+  #listing = new AbortController();
   /** Counts the drawings that were begun, so that a slow one never replaces a later one. */
   #drawings = 0;
 
@@ -52,33 +64,50 @@ export class Lab {
   }
 
   /**
-   * Opens on `handed`, or else on the first question. The last result stays while the stage has not changed.
+   * Opens on `handed`, or else on the last question. An edited one stays as it is, and a ready one follows the stage.
+   * Another system starts from its first question.
    * @param {Stage} stage
    * @param {import('./types.js').Handover} [handed]
    */
   async open(stage, handed) {
-    const keyOf = (/** @type {Stage | null} */ one) => JSON.stringify([one?.run, one?.commanded]);
-    const isCurrent = !handed && this.#result !== null && keyOf(stage) === keyOf(this.#stage);
+    const previous = this.#stage;
     this.#dialog.render({ title: words.lab.title, body: this.#body });
     this.#dialog.open();
-    if (isCurrent) return;
-    const signal = this.#beginAsking();
+    if (!handed && this.#result && isSame(stage, previous)) return;
     this.#stage = stage;
-    this.#result = null;
-    this.#output.clear();
-    this.#list.replaceChildren();
-    this.#form.element.hidden = true;
+    if (handed || !isSame(systemOf(stage), previous && systemOf(previous))) this.#clear();
+    this.#listing.abort();
+    this.#listing = new AbortController();
+    const { signal } = this.#listing;
     try {
       const ready = await this.#app.pool.run((worker) => readyQuestions(worker, stage), signal);
       signal.throwIfAborted();
-      const buttons = ready.map(({ id, question }) => this.#questionButton(words.lab.ready[id], question));
-      this.#list.replaceChildren(...buttons);
+      this.#list.replaceChildren(...ready.map((one) => this.#questionButton(one)));
       this.#form.element.hidden = false;
       if (handed) this.#choose(questionAbout(handed.run, stage.protocol, handed.plan));
-      else this.#choose(ready[0].question, buttons[0]);
+      else if (!this.#form.isEdited) this.#follow(ready.find(({ id }) => id === this.#ready?.id) ?? ready[0]);
     } catch (error) {
       if (!signal.aborted) this.#fail(error);
     }
+  }
+
+  #clear() {
+    this.#beginAsking();
+    this.#result = null;
+    this.#ready = null;
+    this.#form.isEdited = false;
+    this.#form.element.hidden = true;
+    this.#list.replaceChildren();
+    this.#output.clear();
+  }
+
+  /**
+   * Asks a ready question, unless its answer is on screen already.
+   * @param {Ready} ready
+   */
+  #follow(ready) {
+    if (this.#result?.state === 'done' && isSame(ready, this.#ready)) this.#markReady(ready.id);
+    else this.#choose(ready.question, ready);
   }
 
   /** Stops a running sweep, and keeps its runs so far. */
@@ -96,14 +125,17 @@ export class Lab {
     return this.#asking.signal;
   }
 
-  /**
-   * @param {string} label
-   * @param {Question} question
-   */
-  #questionButton(label, question) {
-    const button = el('button', { type: 'button', 'aria-pressed': 'false' }, label);
-    button.addEventListener('click', () => this.#choose(question, button));
+  /** @param {Ready} ready */
+  #questionButton(ready) {
+    const button = el('button', { type: 'button', name: ready.id, 'aria-pressed': 'false' }, words.lab.ready[ready.id]);
+    button.addEventListener('click', () => this.#choose(ready.question, ready));
     return button;
+  }
+
+  /** @param {string | undefined} id Of the ready question that is answered, if any. */
+  #markReady(id) {
+    for (const button of this.#list.querySelectorAll('button'))
+      button.setAttribute('aria-pressed', String(button.name === id));
   }
 
   /** The settings that can be varied. */
@@ -114,11 +146,12 @@ export class Lab {
 
   /**
    * @param {Question} question
-   * @param {HTMLElement} [button] That of a ready question.
+   * @param {Ready | null} ready
    */
-  #choose(question, button) {
+  #choose(question, ready = null) {
+    this.#ready = ready;
     this.#form.fill(question, this.#knobs);
-    this.#ask(question, button);
+    this.#ask(question);
   }
 
   #submit() {
@@ -127,24 +160,32 @@ export class Lab {
   }
 
   /**
-   * Draws a measure that the result has, and runs the sweep again for any other.
+   * Draws a measure that has been taken of these runs, and runs the sweep again for any other.
    * @param {string} id
    */
   #chooseMeasure(id) {
-    if (!this.#result?.has(id)) return this.#submit();
-    this.#result.shown = id;
-    this.#draw(this.#result);
+    const result = this.#result && [this.#result, ...this.#earlier].find((one) => one.has(id));
+    if (!result) return this.#submit();
+    // A sweep for another measure may be planned or running.
+    if (result.state !== 'running') this.#beginAsking();
+    this.#replaceResult(result);
+    result.shown = id;
+    this.#draw(result);
   }
 
-  /**
-   * @param {Question} question
-   * @param {HTMLElement} [button]
-   */
-  async #ask(question, button) {
+  /** @param {Result} result */
+  #replaceResult(result) {
+    const all = this.#result ? [this.#result, ...this.#earlier] : [];
+    this.#earlier = all.filter((one) => one !== result && one.state === 'done' && result.complements(one));
+    this.#result = result;
+  }
+
+  /** @param {Question} question */
+  async #ask(question) {
     const { pool, catalog } = this.#app;
     const { protocol } = /** @type {Stage} */ (this.#stage);
     const signal = this.#beginAsking();
-    for (const one of this.#list.children) one.setAttribute('aria-pressed', String(one === button));
+    this.#markReady(this.#form.isEdited ? undefined : this.#ready?.id);
     /** @type {Result | undefined} */
     let result;
     try {
@@ -155,6 +196,7 @@ export class Lab {
       signal.throwIfAborted();
       // The dialog may have been closed while the engine planned.
       if (this.#dialog.isOpen) await this.#run(result, signal);
+      else if (this.#form.isEdited && this.#result) this.#draw(this.#result);
       else this.#result = null;
     } catch (error) {
       if (signal.aborted) return;
@@ -170,8 +212,8 @@ export class Lab {
    * @param {AbortSignal} signal
    */
   async #run(result, signal) {
-    this.#result = result;
-    this.#form.listMeasures(result.offered, result.shown);
+    this.#replaceResult(result);
+    this.#form.listMeasures(result, this.#earlier);
     let drawnAt = performance.now();
     this.#draw(result);
     await result.run(this.#app.pool, signal, () => {
@@ -208,7 +250,8 @@ export class Lab {
     const [result, reading] = [this.#result, this.#reading];
     if (!result || reading?.result !== result) return;
     const knob = this.#knobs.find(({ name }) => name === result.question.knob);
-    this.#output.show(result, reading, { knob, log: this.#form.isLogarithmic });
+    const axis = this.#output.show(result, reading, { knob, log: this.#form.wantsLog });
+    this.#form.showAxis(axis);
   }
 
   /** @param {unknown} error */
@@ -218,3 +261,8 @@ export class Lab {
     this.#output.clear(words.lab.broken(translated(/** @type {Error} */ (error).message).replace(/\.$/, '')));
   }
 }
+
+/** @type {(a: unknown, b: unknown) => boolean} */
+const isSame = (a, b) => JSON.stringify(a) === JSON.stringify(b);
+/** @param {Stage} stage */
+const systemOf = ({ run }) => [run.protocol, run.program ?? ''];

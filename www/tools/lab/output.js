@@ -63,9 +63,10 @@ export class Output {
   }
 
   /**
+   * Returns the horizontal axis that was drawn.
    * @param {Result} result
    * @param {import('./types.js').Reading} reading
-   * @param {{ knob: import('../../engine/types.js').Knob | undefined, log: boolean }} view
+   * @param {{ knob: import('../../engine/types.js').Knob | undefined, log?: boolean }} view
    */
   show(result, reading, { knob, log }) {
     this.#result = result;
@@ -85,6 +86,7 @@ export class Output {
     this.#shell.replaceChildren(`${words.lab.shell} `, this.#command, ` ${replace}`);
     Object.assign(this.#bar, { max: result.runsWanted, value: reading.runsDone });
     this.#showButtons(reading.state);
+    return picture.x;
   }
 
   /** @param {Result['state']} state */

@@ -1,6 +1,7 @@
 /** The questions that the Lab offers for the run on stage. Each has the stage's settings, and commands of its own. */
 import { shapeOf } from '../../engine/network.js';
 import { explicitSettingsOf, usesRounds } from '../../session/setup.js';
+import { spacedFor } from '../../session/situation.js';
 import { COURSE_SHAPES } from './question.js';
 import { valuesIn } from './values.js';
 
@@ -17,6 +18,8 @@ const LARGE_SIZES = '10, 100, 1000';
 const SMALL_SIZES = '10, 30, 100';
 /** Outside a mesh, an update can need a round for every node, and an average far more. */
 const LONG_HORIZON = '1h';
+/** What a ready question times, if the protocol is for something else than spreading an update. */
+const TIMES = ['detection-time', 'estimate-time', 'request-latency'];
 
 /**
  * Returns a run with only the settings that the user chose, so that the preset can follow the size of each point.
@@ -51,13 +54,10 @@ export async function readyQuestions(worker, stage) {
   const { run, protocol, commanded } = stage;
   const explicit = withExplicitSettings(run, protocol);
   const base = { ...explicit, knobs: { ...explicit.knobs, ...commanded } };
-  const ask = (/** @type {string[]} */ commands) =>
-    worker.ask('measurableRun', { ...run, knobs: { ...run.knobs, ...commanded }, commands });
-  const { added, measures } = await ask([]);
-  // A store's own measures need many requests, but it spreads updates too.
-  const action = added === 'crash' ? [ONE_CRASH] : added ? [ONE_UPDATE] : [];
-  const taken = added === 'requests' ? (await ask(action)).measures : measures;
-  const plans = plansFor(protocol, base, { added, measures: taken });
+  const idle = { ...run, knobs: { ...run.knobs, ...commanded }, commands: [] };
+  const { setup: offered, added, measures } = await worker.ask('measurableRun', idle);
+  const action = added === 'crash' ? [ONE_CRASH] : added === 'inject' ? [ONE_UPDATE] : offered.commands;
+  const plans = plansFor(protocol, base, { added, measures });
   const ready = plans.map(({ id, ...plan }) => {
     const nodes = shapeOf(base.topology) === 'lists' && plan.knob !== 'topology' ? String(base.nodes) : plan.nodes;
     const topology = plan.knob === 'topology' ? 'mesh' : base.topology;
@@ -66,7 +66,9 @@ export async function readyQuestions(worker, stage) {
     const knobs = plan.knob === 'latency' && usesRounds(base.knobs) ? withTimers : base.knobs;
     const setup = { ...base, knobs, topology, nodes: valuesIn(nodes)[0], commands: action };
     const horizon = plan.knob === 'topology' || shapeOf(topology) !== 'mesh' ? LONG_HORIZON : '';
-    return { id, question: { ...plan, setup, nodes, runs: RUNS, until: '', horizon } };
+    // A store's requests are too many to list.
+    const named = added === 'requests' && { added, situation: [] };
+    return { id, question: { ...plan, ...named, setup, nodes, runs: RUNS, until: '', horizon } };
   });
   return run.commands.length > 0 ? [...ready, { id: 'run', question: await thisRun(worker, stage) }] : ready;
 }
@@ -81,18 +83,20 @@ export async function readyQuestions(worker, stage) {
 function plansFor(protocol, base, { added, measures }) {
   const has = (/** @type {string} */ name) => protocol.knobs.some((knob) => knob.name === name);
   const isCrash = added === 'crash';
+  const isStore = added === 'requests';
   const shape = shapeOf(base.topology);
-  const measure = ['detection-time', 'estimate-time'].find((id) => measures.includes(id)) ?? 'spread-time';
-  const nodes = isCrash ? '30' : '100';
-  const sizes = isCrash || added === 'requests' || shape !== 'mesh' ? SMALL_SIZES : LARGE_SIZES;
+  const measure = TIMES.find((id) => measures.includes(id)) ?? 'spread-time';
+  const nodes = isStore ? '10' : isCrash ? '30' : '100';
+  const sizes = isCrash || isStore || shape !== 'mesh' ? SMALL_SIZES : LARGE_SIZES;
   const fanouts = [...new Set(['1', '2', '3', base.knobs.fanout ?? '1'])].join(', ');
   const bySize = has('fanout') ? { knob: 'fanout', values: fanouts } : { knob: '', values: '' };
   // A protocol that does not relay updates converges only in a mesh.
   const relays = protocol.main_settings.some((name) => name === 'topology' || name === 'mode');
   const cost = measures.includes('missed') ? 'total-messages' : 'messages';
+  const sizeId = isStore ? 'requests' : isCrash ? 'crash' : 'size';
   /** @type {(ReturnType<typeof plansFor>[number] | false)[]} */
   const plans = [
-    shape !== 'lists' && { id: isCrash ? 'crash' : 'size', ...bySize, nodes: sizes, measure, isAboutSize: true },
+    shape !== 'lists' && { id: sizeId, ...bySize, nodes: sizes, measure, isAboutSize: true },
     relays && { id: 'shape', knob: 'topology', values: COURSE_SHAPES, nodes: '8, 16, 32', measure },
     { id: 'latency', knob: 'latency', values: '10ms, 100ms, 500ms, 1s', nodes, measure },
     { knob: 'loss', values: '0%, 10%, 20%, 30%, 40%', nodes, ...lossPlanFor(measures) },
@@ -102,29 +106,32 @@ function plansFor(protocol, base, { added, measures }) {
 }
 
 /**
- * Returns what packet loss harms most: a verdict, an average, a rumor that can die out, or else only the time.
+ * Returns what packet loss harms most: a verdict, a request, an average, a rumor that can die out, or else only the time.
  * @param {string[]} measures What if's measures for the protocol.
  * @returns {Pick<Ready, 'id'> & Pick<Question, 'measure'> & Partial<Question>}
  */
 function lossPlanFor(measures) {
   // Every run lasts a whole window, so this one has fewer nodes.
   if (measures.includes('detection-time')) return { id: 'falseAlarms', measure: 'false-alarms', nodes: '16' };
+  if (measures.includes('failed-requests')) return { id: 'failures', measure: 'failed-requests' };
   if (measures.includes('estimate-time')) return { id: 'error', measure: 'estimate-error' };
   if (measures.includes('missed')) return { id: 'loss', measure: 'missed', values: '0%, 20%, 40%, 60%, 80%' };
   return { id: 'lossTime', measure: 'spread-time' };
 }
 
 /**
- * Returns the user's own commands, at the stage's size and at every usual size that can take them.
+ * Returns the cluster as it stands, at the stage's size and at every usual size that can take them.
  * @param {Lease} worker
  * @param {Stage} stage
  * @returns {Promise<Question>}
  */
-async function thisRun(worker, { run, protocol }) {
-  const { setup, added, scope, measures } = await worker.ask('measurableRun', run);
+async function thisRun(worker, { situation, keepsTimes, protocol }) {
+  const { horizon } = (await worker.ask('measurableRun', situation)).scope;
+  const run = keepsTimes ? situation : spacedFor(situation, horizon);
+  const { setup, added, own, scope, measures } = await worker.ask('measurableRun', run);
   const others = shapeOf(run.topology) === 'lists' ? [] : valuesIn(SMALL_SIZES).map(Number);
   const sizes = [...new Set([Number(setup.nodes), ...others])].sort((a, b) => a - b).map(String);
   const swept = await worker.ask('sweepable', setup, 'nodes', sizes, { ...scope, measures });
   const plan = { knob: '', values: '', nodes: swept.values.join(', '), runs: Number(RUNS), scope: swept.scope };
-  return { ...questionAbout({ ...run, ...setup }, protocol, plan), added };
+  return { ...questionAbout({ ...run, ...setup }, protocol, plan), added, situation: keepsTimes ? undefined : own };
 }

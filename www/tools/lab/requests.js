@@ -6,12 +6,14 @@ import { valuesIn } from './values.js';
 
 /**
  * Measures that a chart can use where What if has chosen another. A rumor that dies out has a last delivery too, so
- * only the time to reach everyone shows which runs did not finish.
+ * only the time to reach everyone shows which runs did not finish. Requests rarely fail without a fault, but
+ * they always take time.
  * @type {Partial<Record<Asked['id'], Pick<Asked, 'id' | 'unit'>>>}
  */
 const COMPANIONS = {
   'last-delivery': { id: 'spread-time', unit: 'seconds' },
   'believed-dead': { id: 'false-alarms', unit: 'per-minute' },
+  'failed-requests': { id: 'request-latency', unit: 'seconds' },
 };
 
 /** @param {() => Glue} glue */
@@ -21,17 +23,20 @@ export const labRequests = (glue) => ({
    * @param {Question} question
    */
   planSweep(question) {
-    const { setup, knob, until } = question;
+    const { setup, knob, until, kept } = question;
     const cells = cellsOf(glue(), question);
     // No seeds are run, so this only checks the cell and the stop condition.
     for (const cell of cells) glue().trials(cell.setup, until, 0, 0);
     const ask = (/** @type {Setup} */ last, /** @type {string} */ name) => glue().question(cells[0].setup, last, name);
     const questions = cells.map((cell) => ask(cell.setup, knob || 'nodes'));
     const last = cells[cells.length - 1].setup;
+    const offered = offeredBy([...questions[cells.length - 1].measures, ...ask(last, 'nodes').measures]);
+    // The engine offers only the trade-off of the varied setting, but any measure of the same commands can be taken.
+    const extra = kept && !offered.some(({ id }) => id === kept.asked.id) ? [kept] : [];
     return {
       cells,
-      offered: offeredBy([...questions[cells.length - 1].measures, ...ask(last, 'nodes').measures]),
-      window: Math.max(...questions.map(({ scope }) => scope.window)),
+      offered: [...offered, ...extra.map(({ asked }) => asked)],
+      window: Math.max(...questions.map(({ scope }) => scope.window), ...extra.map(({ window }) => window)),
       horizon: Math.max(...questions.map(({ scope }) => scope.horizon)),
       scenario: glue().scenario_text({ ...setup, topology: '', knobs: {}, program: '' }),
     };
@@ -50,13 +55,15 @@ export const labRequests = (glue) => ({
 
   /**
    * Returns a run with the action that What if would offer for it, if it lacks one to measure, and What if's measures.
+   * `own` has the commands before that action.
    * @param {Setup} setup
    */
   measurableRun(setup) {
     const { offer } = glue().question(setup, setup, 'nodes');
     const run = offer ? glue().accept_offer(setup, setup, 'nodes').after : setup;
     const { measures, scope } = glue().question(run, run, 'nodes');
-    return { setup: run, added: offer?.id, scope, measures: offeredBy(measures).map(({ id }) => id) };
+    const own = run.commands.slice(0, run.commands.length - (offer?.commands.length ?? 0));
+    return { setup: run, added: offer?.id, own, scope, measures: offeredBy(measures).map(({ id }) => id) };
   },
 });
 

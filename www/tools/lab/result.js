@@ -24,6 +24,8 @@ export class Result {
   protocol;
   /** What if's measures that suit the commands, whether or not they were taken. */
   offered;
+  /** The period of rates that suits them, in microseconds. */
+  window;
   /** The commands, with the size that they were written for. */
   scenario;
   /**
@@ -56,6 +58,7 @@ export class Result {
     this.question = question;
     this.protocol = protocol;
     this.offered = offered;
+    this.window = question.window ?? window;
     this.scenario = scenario;
     this.points = cells.map((cell) => ({ cell, rows: [], samples: [], runs: 0 }));
     this.#metrics = metrics;
@@ -66,10 +69,22 @@ export class Result {
     const suited = wanted.flatMap((id) => offered.find((asked) => asked.id === id)?.id ?? []);
     this.scope = {
       measures: suited.length > 0 ? suited : [offered[0].id],
-      window: question.window ?? window,
+      window: this.window,
       horizon: question.horizon ? Math.round(durationUs(question.horizon)) : horizon,
     };
     if (!this.has(this.shown)) [this.shown] = this.scope.measures;
+  }
+
+  /**
+   * Returns whether another result has the same runs, and has measured something else.
+   * @param {Result} other
+   */
+  complements(other) {
+    const runsOf = (/** @type {Result} */ { points, question }) =>
+      JSON.stringify([points.map(({ cell }) => cell), question.runs]);
+    // The form holds one time limit for all measures.
+    const hasOtherLimit = this.scope && other.scope && this.question.horizon !== other.question.horizon;
+    return runsOf(this) === runsOf(other) && !hasOtherLimit && !this.has(other.shown);
   }
 
   /** The knob that has several values, or ''. */

@@ -15,7 +15,7 @@ export const chosen = ({ chosen }, name) => chosen.find(([axis]) => axis === nam
 /**
  * Clusters of several sizes lie along the axis, with a line for each value of the knob; else the knob's values do.
  * @param {(import('./types.js').PointReading & { losses: string })[]} points
- * @param {{ knob: Knob | undefined, log: boolean, y: string }} view
+ * @param {{ knob: Knob | undefined, log?: boolean, y: string }} view Without `log`, the values decide the scale.
  * @returns {Picture}
  */
 export function pictureOf(points, { knob, log, y }) {
@@ -36,8 +36,9 @@ export function pictureOf(points, { knob, log, y }) {
     line.dots.sort((a, b) => a.x - b.x);
     lines.set(label, line);
   });
-  const canBeLog = measured && xs.every((x) => x > 0) && (bySize || Math.max(...xs) >= MIN_LOG_RATIO * Math.min(...xs));
-  return { lines: [...lines.values()], x: { title: along.title, kind: along.kind, log: log && canBeLog, words: measured ? null : words }, y, ...(knob?.name === 'topology' && { isWide: true }) };
+  const canBeLog = measured && xs.every((x) => x > 0);
+  const suitsLog = bySize || Math.max(...xs) >= MIN_LOG_RATIO * Math.min(...xs);
+  return { lines: [...lines.values()], x: { title: along.title, kind: along.kind, log: canBeLog && (log ?? suitsLog), canBeLog, words: measured ? null : words }, y, ...(knob?.name === 'topology' && { isWide: true }) };
 }
 
 /** What a metric is counted in here. @param {Metric} metric @param {Cell[]} cells @param {(knob: string) => string} usual  A knob's default. */

@@ -25,10 +25,14 @@ export interface Question {
   measures?: string[];
   /** The period of rates in microseconds, if What if has chosen it already. */
   window?: number;
+  /** The chosen measure as an earlier sweep of the same commands offered it, with that sweep's period of rates. */
+  kept?: { asked: Asked; window: number };
   /** Whether the headline compares the sizes, although a knob varies too. */
   isAboutSize?: boolean;
   /** The id of the action that was added to the stage's commands, because they had nothing to measure. */
   added?: string;
+  /** The commands before that action, if the caption names the experiment in place of listing its commands. */
+  situation?: string[];
 }
 
 /** The run on stage. */
@@ -37,6 +41,10 @@ export interface Stage {
   protocol: Protocol;
   /** The settings that its commands have changed. */
   commanded: Setup['knobs'];
+  /** The cluster as it stands, which “This run” measures. */
+  situation: Setup;
+  /** Whether that is a scenario file, with its own times. */
+  keepsTimes: boolean;
 }
 
 export interface Ready {
@@ -94,7 +102,7 @@ export interface Line {
 /** A plot in numbers and words. */
 export interface Picture {
   lines: Line[];
-  x: { title: string; log: boolean; kind: string; /** Where positions are words. */ words: string[] | null };
+  x: { title: string; log: boolean; canBeLog: boolean; kind: string; /** Where positions are words. */ words: string[] | null };
   y: string;
   /** Whether the lines can differ by orders of magnitude. */
   isWide?: boolean;

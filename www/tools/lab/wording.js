@@ -1,11 +1,13 @@
 /** A result in sentences: its answer, what was run, and which runs did not finish. */
+import { experimentName } from '../../captions/experiment-name.js';
 import { readAct } from '../../engine/acts.js';
+import { isSameValue } from '../../engine/amount.js';
 import { shapeOf } from '../../engine/network.js';
-import { usesRounds } from '../../session/setup.js';
 import { count, decimal, list, percent, translated, words } from '../../words/words.js';
 import { readable } from '../workbench/values.js';
 import { amountText, lengthText, measureWords, methodText } from '../workbench/what-if/wording.js';
 import { ONE_CRASH, ONE_UPDATE } from './ready.js';
+import { applies, TIMEOUTS } from './relevance.js';
 import { chosen, figure, titleOf, unitOf } from './results.js';
 
 /** @import { Knob, Measured } from '../../engine/types.js' */
@@ -158,8 +160,8 @@ export function lossesOf({ results, capped }) {
 }
 
 /**
- * Returns the settings that all points share, as far as they are not the defaults. A range stands for a setting that
- * the preset adapts to the size.
+ * Returns the settings that all points share and use: the stop rule, a detector's timeout, and all that are not at
+ * their defaults. A range stands for a setting that the preset adapts to the size.
  * @param {Result} result
  */
 function sharedSettings(result) {
@@ -170,43 +172,61 @@ function sharedSettings(result) {
     );
     return values.length > 1 ? `${values[0]}–${values.at(-1)}` : values[0];
   };
-  const names = new Set(setups.flatMap(({ knobs }) => Object.keys(knobs)));
-  names.delete(result.varied);
+  const isSet = (/** @type {Knob} */ { name, default: usual }) => !isSameValue(rangeOf(name), usual);
+  const names = new Set(
+    result.protocol.knobs
+      .filter((knob) => isSet(knob) || TIMEOUTS.includes(knob.name))
+      .map(({ name }) => name)
+      .filter((name) => name !== result.varied && setups.some((setup) => applies(result, setup, name))),
+  );
   const phrases = [];
   if (rangeOf('stop') === 'sends' && result.varied !== 'k') {
     phrases.push(words.lab.sends(rangeOf('k')));
     for (const name of ['stop', 'k']) names.delete(name);
   }
-  // Synchronous rounds ignore latency.
-  if (setups.every((setup) => usesRounds({ clock: result.valueIn(setup, 'clock') }))) names.delete('latency');
+  // A command may still bring a stop rule.
+  if (rangeOf('stop') === 'never' && !setups.some((setup) => applies(result, setup, 'k')))
+    phrases.push(words.lab.neverStop);
   if (rangeOf('clock') === 'rounds' && names.delete('clock')) phrases.push(words.lab.inRounds);
-  const others = [...names].filter((name) => rangeOf(name) !== knobNamed(result, name)?.default);
-  return [...phrases, ...others.sort().map((name) => settingText(result, name, rangeOf(name)))];
+  return [...phrases, ...[...names].sort().map((name) => settingText(result, name, rangeOf(name)))];
 }
 
 /**
  * Returns the sentences that name the commands.
  * @param {Result} result
  */
-function commandsText({ question: { setup, added }, scope, points }) {
+function commandsText({ question: { setup, added, situation }, scope, points }) {
   const say = words.lab.did;
   // A point adapts the commands to its size, and drops those that would override the varied setting.
   const setups = points.map(({ cell }) => cell.setup);
   const { commands, nodes } = setups.find((one) => Number(one.nodes) === Number(setup.nodes)) ?? setups[0];
   const isAdapted = setups.some((one) => one.commands.join('\n') !== commands.join('\n'));
   const acts = commands.map(readAct);
+  // The catalog's metrics add an update to a run that has none.
+  const implied = scope || acts.some(({ verb }) => verb === 'inject') ? '' : say.impliedUpdate;
+  if (situation) {
+    const name = experimentName(situation, actionName(added, acts));
+    return [`${name}.`, isAdapted && situation.length > 0 ? say.scaled(words.nodes(Number(nodes))) : '', implied];
+  }
   const listed = acts
     .slice(0, MAX_LISTED_COMMANDS)
     .map(({ at, text }) => say.at(text, `${decimal(at / 1e6, 2, 0)}\u00a0s`));
   if (acts.length > listed.length) listed.push(say.more(acts.length - listed.length));
   const ready = commands.length === 1 && { [ONE_UPDATE]: say.update, [ONE_CRASH]: say.crash }[commands[0]];
   const own = isAdapted ? say.adapted(words.nodes(Number(nodes)), listed.join(', ')) : say.commands(listed.join(', '));
-  return [
-    ready || (acts.length > 0 ? own : ''),
-    added ? say.added(words.lab.actions[added]) : '',
-    // The catalog's metrics add an update to a run that has none.
-    scope || acts.some(({ verb }) => verb === 'inject') ? '' : say.impliedUpdate,
-  ];
+  return [ready || (acts.length > 0 ? own : ''), added ? say.added(words.lab.actions[added]) : '', implied];
+}
+
+/**
+ * Returns the name of the action that the engine has added to a situation, or '' if it has added none.
+ * @param {string | undefined} added
+ * @param {{ verb: string }[]} acts All commands of the run.
+ */
+function actionName(added, acts) {
+  const countOf = (/** @type {string} */ wanted) => acts.filter(({ verb }) => verb === wanted).length;
+  if (added === 'requests') return words.lab.did.requests(countOf('put'), countOf('get'));
+  if (added === 'crash') return words.lab.did.randomCrash;
+  return added === 'inject' ? words.whatIf.experiment.updates(1) : '';
 }
 
 /**

@@ -14,6 +14,7 @@ import { symbolAt } from './symbols.js';
 const LINE_COLORS = [COLOR.current, COLOR.second, COLOR.compare, COLOR.ink];
 const DASHES = ['10 9', '1 8', '16 8 1 8', '5 14'];
 const ROW = 30;
+const TICK_LABEL_GAP = 8;
 const MIN_HEIGHT = 170;
 const MIN_WIDTH_FOR_LINE_LABELS = 740;
 
@@ -50,6 +51,23 @@ function ticksOf(scale, axis, count) {
   const ticks = scale.ticks(Math.max(2, Math.floor(count)));
   const whole = ticks.filter(Number.isInteger);
   return whole.length > 2 ? whole : ticks;
+}
+
+/**
+ * Returns the ticks whose labels have room. The two ends come first.
+ * @param {number[]} ticks In the order of the axis.
+ * @param {Scales['x']} scale
+ * @param {(value: number) => number} sizeOf The length of a label along the axis.
+ */
+function labeledTicks(ticks, scale, sizeOf) {
+  /** @type {number[]} */
+  const labeled = [];
+  for (const tick of [...ticks.slice(0, 1), ...ticks.slice(-1), ...ticks]) {
+    const isApart = (/** @type {number} */ other) =>
+      Math.abs(scale(tick) - scale(other)) >= (sizeOf(tick) + sizeOf(other)) / 2;
+    if (labeled.every(isApart)) labeled.push(tick);
+  }
+  return ticks.filter((tick) => labeled.includes(tick));
 }
 
 /**
@@ -130,11 +148,15 @@ function drawLines({ lines, bands = [], threshold }, scales) {
 function drawAxes(plot, { x, y, area }) {
   const bottom = area.y + area.height;
   const limit = plot.threshold?.value;
-  const xTicks = ticksOf(x, plot.x, area.width / 130).map((value) => [
+  const across = plot.x.ticks ?? ticksOf(x, plot.x, area.width / 130);
+  const labeled = labeledTicks(across, x, (value) => textWidth(tickText(value, plot.x)) + TICK_LABEL_GAP);
+  const xTicks = across.map((value) => [
     path(`M${x(value)} ${bottom}v6`),
-    label(x(value), bottom + 21, tickText(value, plot.x), { color: COLOR.soft, anchor: 'middle' }),
+    labeled.includes(value)
+      ? label(x(value), bottom + 21, tickText(value, plot.x), { color: COLOR.soft, anchor: 'middle' })
+      : nothing,
   ]);
-  const yTicks = ticksOf(y, plot.y, area.height / 80)
+  const yTicks = labeledTicks(ticksOf(y, plot.y, area.height / 80), y, () => FONT)
     .filter((value) => limit === undefined || Math.abs(y(value) - y(limit)) > 24)
     .map((value) => label(area.x - 10, y(value), tickText(value, plot.y), { color: COLOR.soft, anchor: 'end' }));
   return [path(`M${area.x} ${area.y}V${bottom}h${area.width}`), xTicks, yTicks];

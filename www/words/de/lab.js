@@ -16,11 +16,13 @@ export const lab = {
   ready: {
     size: 'Mehr Knoten: Wie viel länger?',
     crash: 'Mehr Knoten: Absturz später erkannt?',
+    requests: 'Mehr Knoten: Langsamere Anfragen?',
     shape: 'Topologie: Wie viel länger?',
     latency: 'Langsames Netz: Wie viel länger?',
     loss: 'Paketverlust: Wie viele fehlen?',
     lossTime: 'Paketverlust: Wie viel länger?',
     falseAlarms: 'Paketverlust: Wie viele Fehlalarme?',
+    failures: 'Paketverlust: Scheitern Anfragen?',
     error: 'Paketverlust: Wie ungenau?',
     price: 'Mehr Fanout: Was kostet das?',
     run: 'Dieser Lauf in anderen Größen',
@@ -43,6 +45,8 @@ export const lab = {
       'detection-time': (amount) => `dauert die Ausfallerkennung ${amount}`,
       missed: (amount) => `verfehlt das Update ${amount} der Knoten`,
       'false-alarms': (amount) => `gibt es ${amount} Fehlalarme pro Minute`,
+      'request-latency': (amount) => `dauert eine typische Anfrage ${amount}`,
+      'failed-requests': (amount) => `scheitern ${amount} der Anfragen`,
       messages: (amount) => `sendet der Cluster ${amount} Nachrichten pro Sekunde`,
       'total-messages': (amount) => `kostet ein Update ${amount} Nachrichten`,
     },
@@ -70,6 +74,7 @@ export const lab = {
   topology: (shape) => `Topologie „${shape}“`,
   /** @type {(range: string) => string} */
   sends: (range) => `Knoten hören nach ${range} Sendungen auf`,
+  neverStop: 'Knoten hören nie auf',
   inRounds: 'synchrone Runden',
   /** @type {(axis: string) => string} */
   logScale: (axis) => `${axis}, logarithmisch`,
@@ -80,6 +85,11 @@ export const lab = {
   did: {
     update: 'Ein Update an Knoten 1.',
     crash: 'Ein zufälliger Knoten stürzt bei 10 s ab.',
+    /** @type {(writes: number, reads: number) => string} */
+    requests: (writes, reads) => `${writes} Schreib- und dann ${reads} Leseanfragen über zufällige Knoten`,
+    randomCrash: 'Ein Absturz eines zufälligen Knotens',
+    /** @type {(nodes: string) => string} */
+    scaled: (nodes) => `Das gilt für ${nodes} und wird an jede Größe angepasst.`,
     /** @type {(commands: string) => string} */
     commands: (commands) => `Befehle: ${commands}.`,
     /** @type {(nodes: string, commands: string) => string} */
@@ -118,6 +128,7 @@ export const lab = {
   saveTable: 'Tabelle sichern (CSV)',
   savePicture: 'Diagramm sichern (PNG)',
   axes: { logarithmic: 'logarithmisch', linear: 'linear' },
+  noLogScale: 'Eine logarithmische Achse kann 0 nicht zeigen.',
   fixed: [
     'Feste Einstellungen, eine pro Zeile',
     'Etwa k=7. Die übrigen folgen der Voreinstellung für jede Größe, wie auf der Bühne.',

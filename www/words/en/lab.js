@@ -17,11 +17,13 @@ export const lab = {
   ready: {
     size: 'More nodes: how much longer?',
     crash: 'More nodes: slower to detect a crash?',
+    requests: 'More nodes: slower requests?',
     shape: 'Topology: how much longer?',
     latency: 'A slow network: how much longer?',
     loss: 'Packet loss: how many miss out?',
     lossTime: 'Packet loss: how much longer?',
     falseAlarms: 'Packet loss: how many false alarms?',
+    failures: 'Packet loss: how many requests fail?',
     error: 'Packet loss: how large an error?',
     price: 'Higher fanout: what does it cost?',
     run: 'This run, at other sizes',
@@ -39,6 +41,7 @@ export const lab = {
   runs: 'Seeds per point',
   axis: 'Horizontal axis',
   axes: { logarithmic: 'logarithmic', linear: 'linear' },
+  noLogScale: 'A logarithmic axis cannot show 0.',
   fixed: ['Fixed settings, one per line', 'Such as k=7. The others follow the preset for each size, as on the stage.'],
   actionsField: ['Commands, one per line', 'Start each line with a time, as in “10s kill 1”.'],
   horizon: [
@@ -88,6 +91,8 @@ export const lab = {
       'detection-time': (amount) => `detecting the failure takes ${amount}`,
       missed: (amount) => `the update misses ${amount} of the nodes`,
       'false-alarms': (amount) => `there are ${amount} false alarms per minute`,
+      'request-latency': (amount) => `a typical request takes ${amount}`,
+      'failed-requests': (amount) => `${amount} of the requests fail`,
       messages: (amount) => `the cluster sends ${amount} messages per second`,
       'total-messages': (amount) => `one update costs ${amount} messages`,
     },
@@ -115,6 +120,7 @@ export const lab = {
   topology: (shape) => `${/^[aeiou]/.test(shape) ? 'an' : 'a'} ${shape}`,
   /** @type {(range: string) => string} */
   sends: (range) => `nodes stop after ${range} sends`,
+  neverStop: 'nodes never stop',
   inRounds: 'synchronous rounds',
   /** @type {(axis: string) => string} */
   logScale: (axis) => `${axis}, log scale`,
@@ -122,6 +128,11 @@ export const lab = {
   did: {
     update: 'One update at node 1.',
     crash: 'One random node crashes at 10 s.',
+    /** @type {(writes: number, reads: number) => string} */
+    requests: (writes, reads) => `${writes} writes and then ${reads} reads through random nodes`,
+    randomCrash: 'A crash of a random node',
+    /** @type {(nodes: string) => string} */
+    scaled: (nodes) => `That is for ${nodes}, and is adapted to each size.`,
     /** @type {(commands: string) => string} */
     commands: (commands) => `Commands: ${commands}.`,
     /** @type {(nodes: string, commands: string) => string} */

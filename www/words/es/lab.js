@@ -21,11 +21,13 @@ export const lab = {
   ready: {
     size: 'Más nodos: ¿cuánto más tarda?',
     crash: 'Más nodos: ¿detección más lenta?',
+    requests: 'Más nodos: ¿peticiones más lentas?',
     shape: 'Topología: ¿cuánto más tarda?',
     latency: 'Red lenta: ¿cuánto más tarda?',
     loss: 'Pérdidas: ¿a cuántos no llega?',
     lossTime: 'Pérdidas: ¿cuánto más tarda?',
     falseAlarms: 'Pérdidas: ¿cuántos falsos positivos?',
+    failures: 'Pérdidas: ¿cuántas peticiones fallan?',
     error: 'Pérdidas: ¿cuánto error?',
     price: 'Más fanout: ¿cuánto cuesta?',
     run: 'Esta prueba, con otros tamaños',
@@ -47,6 +49,8 @@ export const lab = {
       'detection-time': (amount) => `detectar el fallo lleva ${amount}`,
       missed: (amount) => `queda sin alcanzar el ${amount} de los nodos`,
       'false-alarms': (amount) => `hay ${amount} falsos positivos por minuto`,
+      'request-latency': (amount) => `una petición típica tarda ${amount}`,
+      'failed-requests': (amount) => `falla el ${amount} de las peticiones`,
       messages: (amount) => `el clúster envía ${amount} mensajes por segundo`,
       'total-messages': (amount) => `una actualización cuesta ${amount} mensajes`,
     },
@@ -75,6 +79,7 @@ export const lab = {
   topology: (shape) => `topología «${shape}»`,
   /** @type {(range: string) => string} */
   sends: (range) => `los nodos paran tras ${range} envíos`,
+  neverStop: 'los nodos nunca paran',
   inRounds: 'rondas síncronas',
   /** @type {(axis: string) => string} */
   logScale: (axis) => `${axis}, escala logarítmica`,
@@ -85,6 +90,11 @@ export const lab = {
   did: {
     update: 'Una actualización en el nodo 1.',
     crash: 'Un nodo al azar se cae a los 10 s.',
+    /** @type {(writes: number, reads: number) => string} */
+    requests: (writes, reads) => `${writes} escrituras y luego ${reads} lecturas a través de nodos al azar`,
+    randomCrash: 'La caída de un nodo al azar',
+    /** @type {(nodes: string) => string} */
+    scaled: (nodes) => `Eso vale para ${nodes} y se adapta a cada tamaño.`,
     /** @type {(commands: string) => string} */
     commands: (commands) => `Comandos: ${commands}.`,
     /** @type {(nodes: string, commands: string) => string} */
@@ -123,6 +133,7 @@ export const lab = {
   saveTable: 'Guardar la tabla (CSV)',
   savePicture: 'Guardar la gráfica (PNG)',
   axes: { logarithmic: 'logarítmico', linear: 'lineal' },
+  noLogScale: 'Un eje logarítmico no puede mostrar el 0.',
   fixed: [
     'Ajustes fijos, uno por línea',
     'Por ejemplo, k=7. Los demás toman el valor predefinido para cada tamaño, como en la escena.',

@@ -1,0 +1,15 @@
+/** What the Lab knows of the run on stage. */
+import { commandedSettings } from '../../session/setup.js';
+import { keepsTimes, situationOf } from '../../session/situation.js';
+
+/**
+ * @param {import('../../session/run.js').Run} run
+ * @returns {import('./types.js').Stage}
+ */
+export const stageOf = (run) => ({
+  run: { ...run.setup, branches: [], commands: run.history.commands },
+  protocol: run.protocol,
+  commanded: commandedSettings(run),
+  situation: situationOf(run),
+  keepsTimes: keepsTimes(run),
+});
