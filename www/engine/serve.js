@@ -251,6 +251,7 @@ function workerApi(loadGlue, answersOf, seeker) {
     },
     freshSeed: () => glue.fresh_seed(),
     check: (setup) => glue.check(setup),
+    zeros: (setup) => glue.zeros(setup),
     parse: (text) => glue.parse_scenario(text),
     updated: (setup) => glue.updated(setup),
     ignoresLoss: (setup) => glue.ignoresLoss(setup),

@@ -356,6 +356,7 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   freshSeed(): number;
   readEdgeList(text: string, name?: string): { nodes: number; topology: string; named_topology: string; summary: string };
   check(setup: Setup): Problem[];
+  zeros(setup: Setup): Rust.ZeroEntry[];
   forecast(setup: Setup): Forecast;
   /** See `Glue`: the lab's part. */
   trials(setup: Setup, until: string, first: number, count: number): Float64Array<ArrayBuffer>;

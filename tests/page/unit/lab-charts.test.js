@@ -30,7 +30,7 @@ test('every ready question uses only commands that its stage has a button for', 
   }
 });
 
-test('a store is asked about its reads and writes, which take no longer in a larger cluster', async () => {
+test('a store is asked about its reads and writes, whose time hardly depends on its size', async () => {
   for (const protocol of ['dynamo', 'riak']) {
     const { headline, experiment, medians } = await answer(await firstQuestion(protocol, {}, { nodes: '10, 40' }));
     assert.match(headline, /^A typical request takes /);

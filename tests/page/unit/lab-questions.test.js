@@ -69,7 +69,10 @@ test('a failure detector is asked about one crash', async () => {
   const { crash } = await questionsFor(EXPERIMENTS.crash);
   const { headline, experiment } = await answer({ ...crash, runs: '3' });
   assert.match(headline, /^Detecting the failure takes [\d.]+ s with 10 nodes, and [\d.]+ s with 100 nodes\.$/);
-  assert.equal(experiment, 'SWIM (memberlist). One random node crashes at 10 s.');
+  assert.equal(
+    experiment,
+    'SWIM (memberlist), probe interval 1 s (profile), suspicion multiplier 4 (profile). One random node crashes at 10 s.',
+  );
 });
 
 test('every ready question of every protocol is valid, and takes the measure that it names', async () => {
@@ -87,7 +90,9 @@ test('“This run” measures the cluster as it stands, whatever the pauses, and
     return (await questionsFor({ ...OPENING, commands })).run;
   };
   for (const count of [1, 2, 3, 4, 5]) assert.deepEqual(await after(count, 2), await after(count, 41));
-  assert.match((await answer(await after(3, 2))).experiment, /\. One update, with node 3 down\./);
+  const withFault = await answer(await after(3, 2));
+  assert.match(withFault.experiment, /\. One update, with node 3 down\./);
+  assert.match(withFault.headline, /^Reaching every node takes/);
   const { experiment, medians } = await answer(await after(5, 41));
   assert.match(experiment, /anti-entropy on\. One update\.$/);
   // log2 n + ln n + 1.18 is 4.6 at 4 nodes, and 12.4 at 100.

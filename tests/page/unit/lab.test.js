@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { Queue } from '../../../www/tools/lab/sweep.js';
 import { excesses } from '../../../www/tools/lab/bounds.js';
 import { commandLine } from '../../../www/tools/lab/command.js';
-import { placeOf, usualValues } from '../../../www/tools/lab/question.js';
+import { placeOf } from '../../../www/tools/lab/question.js';
 import { pictureOf, unitOf } from '../../../www/tools/lab/results.js';
 import { valuesIn } from '../../../www/tools/lab/values.js';
 import { sentenceOf, theoryOf } from '../../../www/tools/lab/wording.js';
@@ -67,9 +67,6 @@ test('values are read as they lie on an axis', () => {
   assert.equal(placeOf('duration', '500ms'), 500_000);
   assert.equal(placeOf('latency', '10ms..20ms'), null);
   assert.equal(placeOf('choice', 'push'), null);
-  for (const knob of knobs) {
-    for (const value of valuesIn(usualValues(knob))) assert.deepEqual(glue.check({ ...QUESTION.setup, nodes: '100', knobs: { [knob.name]: value } }).filter(({ field }) => field === knob.name), [], `${knob.name}=${value}`);
-  }
 });
 
 test('clusters of several sizes lie along the axis, a line for each value; alone, the values do', async () => {

@@ -4,9 +4,11 @@ import { count, translated, words } from '../../words/words.js';
 import { written } from '../workbench/values.js';
 import { measureWords } from '../workbench/what-if/wording.js';
 import { excesses, SEEDS } from './bounds.js';
-import { METRIC_PREFIX, usualValues } from './question.js';
+import { usualValues } from './proposals.js';
+import { METRIC_PREFIX } from './question.js';
 import { valuesIn } from './values.js';
 
+/** @import { ZeroEntry } from '../../engine/generated.js' */
 /** @import { Knob, Metric, Problem } from '../../engine/types.js' */
 /** @import { Result } from './result.js' */
 /** @import { Picture, Question } from './types.js' */
@@ -38,6 +40,11 @@ export class Form {
   #metrics;
   /** @type {Knob[]} */
   #knobs = [];
+  /**
+   * The stage's special zeros, which serve until a result has its own.
+   * @type {readonly ZeroEntry[]}
+   */
+  #zeros = [];
   /** @type {Question | null} */
   #question = null;
   /**
@@ -106,12 +113,14 @@ export class Form {
   /**
    * @param {Question} question
    * @param {Knob[]} knobs Those that can be varied.
+   * @param {readonly ZeroEntry[]} zeros
    */
-  fill(question, knobs) {
+  fill(question, knobs, zeros) {
     const { setup, values, nodes, runs, until, horizon } = question;
     const controls = this.#controls;
     this.#question = question;
     this.#knobs = knobs;
+    this.#zeros = zeros;
     this.#listed = [];
     this.isEdited = false;
     this.wantsLog = undefined;
@@ -246,10 +255,21 @@ export class Form {
   #showKnob() {
     const { values } = this.#controls;
     const knob = this.#knobs.find(({ name }) => name === this.#controls.knob.value);
-    values.value = knob ? usualValues(knob) : '';
+    values.value = knob ? this.#proposedFor(knob) : '';
     values.title = knob ? `${knob.help} ${words.lab.each(knob.allowed)}` : '';
     textBelow(values, '.unseen').textContent = values.title;
     showField(values, Boolean(knob));
+  }
+
+  /** @param {Knob} knob */
+  #proposedFor(knob) {
+    const [result] = this.#listed;
+    const values = (result?.question ?? this.#question)?.setup.knobs ?? {};
+    const sizes = valuesIn(this.#controls.nodes.value)
+      .map(Number)
+      .filter((size) => size > 0);
+    const zeros = result?.points[0].zeros ?? this.#zeros;
+    return usualValues(knob, { knobs: this.#knobs, values, nodes: Math.min(...sizes), zeros });
   }
 
   /** A metric is read when the run ends, whereas each measure waits for its own outcome. */

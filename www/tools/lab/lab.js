@@ -150,7 +150,7 @@ export class Lab {
    */
   #choose(question, ready = null) {
     this.#ready = ready;
-    this.#form.fill(question, this.#knobs);
+    this.#form.fill(question, this.#knobs, this.#stage?.protocol.zeros ?? []);
     this.#ask(question);
   }
 

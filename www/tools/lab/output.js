@@ -73,7 +73,8 @@ export class Output {
     const y = axisTitle(result, reading);
     const points = reading.points.map((point) => ({ ...point, losses: lossesOf(point).join(', ') }));
     const theory = words.lab.theoryKey[reading.dropsStopRule ? 'neverStop' : 'mean'];
-    const picture = { ...pictureOf(points, { knob, log, y }), isShare: isShare(reading), theory };
+    const zero = knob && result.zeroIn(knob.name);
+    const picture = { ...pictureOf(points, { knob, zero, log, y }), isShare: isShare(reading), theory };
     say(this.#headline, headlineOf(result, reading));
     say(this.#experiment, experimentOf(result));
     say(this.#method, methodOf(result, reading));

@@ -177,8 +177,9 @@ function paddedRange(positions, log) {
  * @param {Picture['x']} axis
  * @param {number} value
  */
-function tickText({ words, kind }, value) {
+function tickText({ words, kind, named }, value) {
   if (words) return words[value] ?? '';
+  if (value === named?.at) return named.text;
   if (kind === 'share') return percent(value, 1, 3);
   if (kind !== 'duration' && kind !== 'latency') return decimal(value, 6, 0);
   return value < 1_000_000 ? `${decimal(value / 1000, 3, 0)} ms` : `${decimal(value / 1_000_000, 3, 0)} s`;

@@ -22,18 +22,6 @@ export function topologyKnob({ topologies }) {
   return { name: 'topology', kind: 'choice', choices, ...text, ...rest };
 }
 
-/** Values to begin with, for a knob that nobody has varied yet. @param {Knob} knob */
-export function usualValues({ name, kind, choices, range, default: usual }) {
-  if (name === 'topology') return COURSE_SHAPES;
-  if (kind === 'choice') return choices.join(', ');
-  if (kind === 'switch') return 'false, true';
-  if (kind === 'share') return '0, 10%, 20%, 30%';
-  if (kind === 'latency') return '10ms, 100ms, 1s';
-  if (kind === 'duration') return [0.5, 1, 2].map((times) => `${(times * durationUs(usual)) / 1000}ms`).join(', ');
-  const [least, most] = range ?? [1, 5];
-  return Array.from({ length: 5 }, (_, i) => least + i).filter((value) => value <= most).join(', ');
-}
-
 /** Where a value lies on an axis; null where it is a word. @param {string} kind @param {string} text */
 export function placeOf(kind, text) {
   const read = { int: Number, number: Number, share: shareOf, duration: durationUs, latency: (/** @type {string} */ value) => (/^[\d.]+[\wµ]+$/.test(value) ? durationUs(value) : NaN) };

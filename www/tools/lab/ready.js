@@ -1,4 +1,5 @@
 /** The questions that the Lab offers for the run on stage. Each has the stage's settings, and commands of its own. */
+import { readAct } from '../../engine/acts.js';
 import { shapeOf } from '../../engine/network.js';
 import { explicitSettingsOf, usesRounds } from '../../session/setup.js';
 import { spacedFor } from '../../session/situation.js';
@@ -132,6 +133,10 @@ async function thisRun(worker, { situation, keepsTimes, protocol }) {
   const others = shapeOf(run.topology) === 'lists' ? [] : valuesIn(SMALL_SIZES).map(Number);
   const sizes = [...new Set([Number(setup.nodes), ...others])].sort((a, b) => a - b).map(String);
   const swept = await worker.ask('sweepable', setup, 'nodes', sizes, { ...scope, measures });
-  const plan = { knob: '', values: '', nodes: swept.values.join(', '), runs: Number(RUNS), scope: swept.scope };
+  // What if leads with the nodes that a rumor misses, but without other faults than crashes, it hardly misses any.
+  const isConnected = own.map(readAct).every(({ verb }) => verb === 'inject' || verb === 'kill');
+  const measure = isConnected && measures.includes('spread-time') ? 'spread-time' : measures[0];
+  const axes = { knob: '', values: '', nodes: swept.values.join(', ') };
+  const plan = { ...axes, runs: Number(RUNS), scope: swept.scope, measure };
   return { ...questionAbout({ ...run, ...setup }, protocol, plan), added, situation: keepsTimes ? undefined : own };
 }

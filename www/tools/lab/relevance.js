@@ -8,6 +8,8 @@ import { isSameValue } from '../../engine/amount.js';
 /** These make up most of a detector's time, so a chart names them even at their defaults. */
 export const TIMEOUTS = [
   ...['timeout', 'node-timeout', 'phi-threshold', 'phi-convict-threshold'],
+  // A suspicion's timeout is a multiple of the probe interval.
+  ...['probe-interval', 'suspicion-mult'],
 ];
 
 /** @type {(...values: string[]) => (value: string) => boolean} */

@@ -35,6 +35,7 @@ export const labRequests = (glue) => ({
     const extra = kept && !offered.some(({ id }) => id === kept.asked.id) ? [kept] : [];
     return {
       cells,
+      zeros: cells.map((cell) => glue().zeros(cell.setup)),
       offered: [...offered, ...extra.map(({ asked }) => asked)],
       window: Math.max(...questions.map(({ scope }) => scope.window), ...extra.map(({ window }) => window)),
       horizon: Math.max(...questions.map(({ scope }) => scope.horizon)),

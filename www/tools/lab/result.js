@@ -2,6 +2,8 @@
  * A sweep's question with its runs. All that the Lab shows, saves or copies comes from here, never from the form. The Lab
  * and `gossip-lab` both get their setups from the engine's `Registry::experiment`.
  */
+import { specialZero } from '../../captions/zeros.js';
+import { amountOf } from '../../engine/amount.js';
 import { durationUs } from '../../engine/pace.js';
 import { usesRounds } from '../../session/setup.js';
 import { countedInRounds, SPREAD_TIMES, wholeMedian } from '../workbench/what-if/measurement.js';
@@ -54,13 +56,13 @@ export class Result {
    * @param {ReturnType<import('../../engine/types.js').WorkerApi['planSweep']>} plan
    * @param {{ protocol: Protocol, metrics: Metric[] }} catalog
    */
-  constructor(question, { cells, offered, window, horizon, scenario }, { protocol, metrics }) {
+  constructor(question, { cells, zeros, offered, window, horizon, scenario }, { protocol, metrics }) {
     this.question = question;
     this.protocol = protocol;
     this.offered = offered;
     this.window = question.window ?? window;
     this.scenario = scenario;
-    this.points = cells.map((cell) => ({ cell, rows: [], samples: [], runs: 0 }));
+    this.points = cells.map((cell, i) => ({ cell, zeros: zeros[i], rows: [], samples: [], runs: 0 }));
     this.#metrics = metrics;
     this.shown = question.measure;
     if (question.measure.startsWith(METRIC_PREFIX)) return;
@@ -130,6 +132,19 @@ export class Result {
    */
   valueIn({ knobs }, name) {
     return knobs[name] ?? this.protocol.knobs.find((knob) => knob.name === name)?.default ?? '';
+  }
+
+  /**
+   * Returns what a setting stands for at the points where it is a special zero, if there are any. Its value is a range
+   * if it differs among them.
+   * @param {string} name
+   */
+  zeroIn(name) {
+    const found = this.points.flatMap(
+      ({ cell, zeros }) => specialZero(zeros, name, this.valueIn(cell.setup, name)) ?? [],
+    );
+    const values = [...new Set(found.map(({ value }) => value ?? ''))].sort((a, b) => amountOf(a) - amountOf(b));
+    return values.length > 1 ? { ...found[0], value: `${values[0]}..${values.at(-1)}` } : found.at(0);
   }
 
   /**

@@ -1,9 +1,12 @@
 /** What came of a sweep, as lines to draw, rows to read and a table to keep. */
+import { specialZero, zeroText } from '../../captions/zeros.js';
 import { usesRounds } from '../../session/setup.js';
 import { decimal, words as say } from '../../words/words.js';
+import { readable } from '../workbench/values.js';
 import { placeOf } from './question.js';
 
 /** @import { Cell, Knob, Metric, Summary } from '../../engine/types.js' */
+/** @import { ZeroEntry } from '../../engine/generated.js' */
 /** @import { Line, Picture, Point } from './types.js' */
 
 /** A setting's values that span less than this factor read better on a linear axis. */
@@ -13,32 +16,60 @@ const MIN_LOG_RATIO = 10;
 export const chosen = ({ chosen }, name) => chosen.find(([axis]) => axis === name)?.[1] ?? '';
 
 /**
+ * Returns a setting's value as it is written, or what it stands for if it is the special zero.
+ * @param {string} value
+ * @param {ZeroEntry | undefined} zero That of the setting.
+ */
+export function shownValue(value, zero) {
+  return zero && specialZero([zero], zero.setting, value) ? zeroText(zero, readableRange) : value;
+}
+
+/** @param {string} value */
+export const readableRange = (value) => readable(value).replace('..', '–');
+
+/**
+ * Returns the positions of values along an axis. Values that are not all amounts become words at 0, 1, 2 and so on.
+ * @param {string[]} values
+ * @param {string} kind
+ * @param {ZeroEntry | undefined} zero That of the setting.
+ */
+function axisOf(values, kind, zero) {
+  const special = values.find((value) => shownValue(value, zero) !== value);
+  const places = values.map((value) => placeOf(kind, value === special ? (zero?.value ?? 'no limit') : value));
+  if (places.every((place) => place !== null)) {
+    const named = special === undefined ? undefined : { at: places[values.indexOf(special)], text: shownValue(special, zero) };
+    return { xs: places, words: null, named };
+  }
+  // No limit lies beyond every other value.
+  const ordered = values.toSorted((a, b) => Number(a === special) - Number(b === special));
+  return { xs: values.map((value) => ordered.indexOf(value)), words: ordered.map((value) => shownValue(value, zero)) };
+}
+
+/**
  * Clusters of several sizes lie along the axis, with a line for each value of the knob; else the knob's values do.
  * @param {(import('./types.js').PointReading & { losses: string })[]} points
- * @param {{ knob: Knob | undefined, log?: boolean, y: string }} view Without `log`, the values decide the scale.
+ * @param {{ knob: Knob | undefined, zero?: ZeroEntry, log?: boolean, y: string }} view Without `log`, the values decide the scale.
  * @returns {Picture}
  */
-export function pictureOf(points, { knob, log, y }) {
+export function pictureOf(points, { knob, zero, log, y }) {
   const cells = points.map(({ cell }) => cell);
   const bySize = new Set(cells.map((cell) => chosen(cell, 'nodes'))).size > 1 || !knob;
   const along = bySize ? { name: 'nodes', kind: 'int', title: say.settings.labels.nodes } : { name: knob.name, kind: knob.kind, title: knob.label };
-  const words = [...new Set(cells.map((cell) => chosen(cell, along.name)))];
-  const places = words.map((word) => placeOf(along.kind, word));
-  const measured = places.every((place) => place !== null);
-  const xs = measured ? /** @type {number[]} */ (places) : words.map((_, place) => place);
+  const values = [...new Set(cells.map((cell) => chosen(cell, along.name)))];
+  const { xs, words, named } = axisOf(values, along.kind, bySize ? undefined : zero);
   /** @type {Map<string, Line>} */
   const lines = new Map();
   points.forEach(({ cell, median, summary, expected, losses }) => {
-    const value = bySize && knob ? chosen(cell, knob.name) : '';
+    const value = bySize && knob ? shownValue(chosen(cell, knob.name), zero) : '';
     const label = value && knob && knob.name !== 'topology' ? `${knob.label} ${value}` : value;
     const line = lines.get(label) ?? { label, value, dots: [] };
-    line.dots.push({ x: xs[words.indexOf(chosen(cell, along.name))], median: median?.value ?? null, summary, expected, losses });
+    line.dots.push({ x: xs[values.indexOf(chosen(cell, along.name))], median: median?.value ?? null, summary, expected, losses });
     line.dots.sort((a, b) => a.x - b.x);
     lines.set(label, line);
   });
-  const canBeLog = measured && xs.every((x) => x > 0);
+  const canBeLog = !words && xs.every((x) => x > 0);
   const suitsLog = bySize || Math.max(...xs) >= MIN_LOG_RATIO * Math.min(...xs);
-  return { lines: [...lines.values()], x: { title: along.title, kind: along.kind, log: canBeLog && (log ?? suitsLog), canBeLog, words: measured ? null : words }, y, ...(knob?.name === 'topology' && { isWide: true }) };
+  return { lines: [...lines.values()], x: { title: along.title, kind: along.kind, log: canBeLog && (log ?? suitsLog), canBeLog, words, named }, y, ...(knob?.name === 'topology' && { isWide: true }) };
 }
 
 /** What a metric is counted in here. @param {Metric} metric @param {Cell[]} cells @param {(knob: string) => string} usual  A knob's default. */

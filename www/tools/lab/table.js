@@ -1,13 +1,14 @@
 /** A sweep as a table: every point in numbers. */
 import { el } from '../../ui/dom.js';
 import { count, words } from '../../words/words.js';
-import { chosen, figure } from './results.js';
+import { chosen, figure, shownValue } from './results.js';
 
 /**
  * @param {import('./types.js').Reading} reading
  * @param {{ knob: import('../../engine/types.js').Knob | undefined, title: string }} about
  */
-export function tableOf({ points }, { knob, title }) {
+export function tableOf({ result, points }, { knob, title }) {
+  const zero = knob && result.zeroIn(knob.name);
   const leading = points.some(({ expected }) => expected !== null && expected.leading !== null);
   const say = words.lab;
   const heads = [words.settings.labels.nodes, ...(knob ? [knob.label] : []), ...say.heads, ...(leading ? [say.leading] : [])];
@@ -16,7 +17,7 @@ export function tableOf({ points }, { knob, title }) {
     const numbers = [median?.value, summary?.p5, summary?.p95, summary?.mean].map(figure);
     const runs = came === results.length ? count(came) : words.number.of(came, results.length);
     const theory = [figure(expected?.value), ...(leading ? [figure(expected?.leading)] : [])];
-    return [count(Number(chosen(cell, 'nodes'))), ...(knob ? [chosen(cell, knob.name)] : []), ...numbers, runs, ...theory];
+    return [count(Number(chosen(cell, 'nodes'))), ...(knob ? [shownValue(chosen(cell, knob.name), zero)] : []), ...numbers, runs, ...theory];
   });
   return el('table', {},
     el('caption', {}, title),

@@ -1,5 +1,6 @@
 /** What the lab's parts hand to one another. */
 import type { Asked, Cell, Expected, Measured, Metric, Protocol, Sample, Scope, Setup, Summary } from '../../engine/types.js';
+import type { ZeroEntry } from '../../engine/generated.js';
 import type { lab } from '../../words/en/lab.js';
 import type { Result } from './result.js';
 
@@ -55,6 +56,8 @@ export interface Ready {
 /** One combination of settings, and its runs so far. */
 export interface Point {
   cell: Cell;
+  /** What zero stands for in the settings that do not take it literally. */
+  zeros: ZeroEntry[];
   /** In a sweep of metrics: every metric of every run, and then 1 if the run missed its stop condition. */
   rows: Float64Array[];
   /** In a sweep of What if's measures. */
@@ -102,7 +105,16 @@ export interface Line {
 /** A plot in numbers and words. */
 export interface Picture {
   lines: Line[];
-  x: { title: string; log: boolean; canBeLog: boolean; kind: string; /** Where positions are words. */ words: string[] | null };
+  x: {
+    title: string;
+    log: boolean;
+    canBeLog: boolean;
+    kind: string;
+    /** Where positions are words. */
+    words: string[] | null;
+    /** The position of a zero that stands for another value, and its label. */
+    named?: { at: number; text: string };
+  };
   y: string;
   /** Whether the lines can differ by orders of magnitude. */
   isWide?: boolean;

@@ -1,6 +1,7 @@
 /** A result in sentences: its answer, what was run, and which runs did not finish. */
 import { experimentName } from '../../captions/experiment-name.js';
-import { readAct } from '../../engine/acts.js';
+import { specialZero, zeroNote } from '../../captions/zeros.js';
+import { readAct, settingsAt } from '../../engine/acts.js';
 import { isSameValue } from '../../engine/amount.js';
 import { shapeOf } from '../../engine/network.js';
 import { count, decimal, list, percent, translated, words } from '../../words/words.js';
@@ -8,7 +9,7 @@ import { readable } from '../workbench/values.js';
 import { amountText, lengthText, measureWords, methodText } from '../workbench/what-if/wording.js';
 import { ONE_CRASH, ONE_UPDATE } from './ready.js';
 import { applies, TIMEOUTS } from './relevance.js';
-import { chosen, figure, titleOf, unitOf } from './results.js';
+import { chosen, figure, readableRange, shownValue, titleOf, unitOf } from './results.js';
 
 /** @import { Knob, Measured } from '../../engine/types.js' */
 /** @import { Result } from './result.js' */
@@ -36,9 +37,23 @@ function settingText(result, name, value) {
   if (name === 'topology')
     return words.lab.topology(words.title.shapes[shapeOf(value) === 'lists' ? 'lists' : value] ?? value);
   const knob = knobNamed(result, name);
-  return (
-    words.title.phrases[`${name} ${value}`] ?? words.title.setting(knob?.label ?? name, readable(value, knob?.kind))
-  );
+  const text = readable(shownValue(value, result.zeroIn(name)), knob?.kind);
+  return words.title.phrases[`${name} ${value}`] ?? words.title.setting(knob?.label ?? name, text);
+}
+
+/**
+ * Returns a note for each special zero that the user has set, as a value, a fixed setting or a command.
+ * @param {Result} result
+ */
+function zeroNotes(result) {
+  const { setup, knob: varied } = result.question;
+  const [{ cell, zeros }] = result.points;
+  const commanded = settingsAt(cell.setup.commands.map(readAct));
+  return result.protocol.knobs.flatMap(({ name, label }) => {
+    const isSet = name === varied || name in setup.knobs;
+    const zero = (isSet && result.zeroIn(name)) || specialZero(zeros, name, commanded[name] ?? '');
+    return zero ? `${label}: ${zeroNote(zero, readableRange)}` : [];
+  });
 }
 
 /**
@@ -270,6 +285,7 @@ export function methodOf(result, reading) {
     short.length > MAX_LISTED_POINTS ? say.losses.many(short.length, reading.points.length) : listed.join(' '),
     scope && hasWaited ? words.whatIf.horizon(lengthText(scope.horizon)) : '',
     scope ? methodText({ measures: shown, scope, offer: null, suggestion: null }) : '',
+    ...zeroNotes(result),
     limitedRuns > 0 ? words.notice.limitedRuns(limitedRuns) : '',
   ]
     .filter(Boolean)

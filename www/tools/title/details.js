@@ -1,4 +1,5 @@
 /** What the title says after the system's name. */
+import { specialZero, zeroText } from '../../captions/zeros.js';
 import { amountOf } from '../../engine/amount.js';
 import { commandedSettings, differencesOf, usesRounds } from '../../session/setup.js';
 import { capacityText, words } from '../../words/words.js';
@@ -23,6 +24,10 @@ export function changedSettings({ setup, run, protocol }) {
   if (stopRule === 'never') delete values.k;
   if (usesRounds(knobs)) delete values.latency;
   if (values.capacity) values.capacity = capacityText(amountOf(values.capacity));
+  for (const [name, value] of Object.entries(values)) {
+    const zero = specialZero(protocol.zeros, name, value);
+    if (zero) values[name] = zeroText(zero);
+  }
   // The stop rule decides whether a restarted node catches up, and another latency explains the clock.
   const leading = ['stop', ...protocol.main_settings, 'latency'];
   const rank = (/** @type {string} */ name) => {

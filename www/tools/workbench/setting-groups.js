@@ -23,6 +23,7 @@ export class SettingGroups {
       @click=${randomizeSeed}>${words.settings.dice}</button>`;
     const row = (/** @type {Field} */ field) => html`<div class=${field.isChanged ? 'changed' : nothing}>
       ${fieldOf(field, change)}${field.name === 'seed' ? random : nothing}
+      ${field.meaning ? html`<p class="hint">${field.meaning}</p>` : nothing}
       ${field.help ? html`<p class="hint setting-help">${field.help}</p>` : nothing}</div>`;
     const groups = [...Map.groupBy(fields, ({ group }) => group)];
     // The style sheet shows the help while this is checked. Always on, it would bury the fields in so narrow a column.

@@ -92,6 +92,20 @@ export default {
 
   settings: {
     showHelp: 'Alle erklären',
+    zeros: {
+      profile: {
+        value: (/** @type {string} */ value) => `${value} (Profil)`,
+        hint: 'Vom Profil vorgegeben',
+        note: (/** @type {string} */ value) => `0 steht für den Wert des Profils, ${value}.`,
+      },
+      automatic: {
+        value: (/** @type {string} */ value) => `${value} (automatisch)`,
+        hint: 'Automatisch gewählt',
+        note: (/** @type {string} */ value) => `0 steht für einen automatischen Wert, hier ${value}.`,
+      },
+      'no-limit': { value: () => 'unbegrenzt', hint: 'Unbegrenzt', note: () => '0 bedeutet unbegrenzt.' },
+    },
+    turnOff: (/** @type {string} */ setting) => `Abschalten lässt sich das mit ${setting}.`,
     custom: 'Eigene',
     cluster: 'Cluster',
     labels: /** @type {Record<string, string>} */ ({

@@ -84,6 +84,21 @@ export default {
 
   settings: {
     showHelp: 'Explain each one',
+    /** What a zero stands for, by the engine's kinds: in a heading, under a field, and after the user has set it. */
+    zeros: {
+      profile: {
+        value: (/** @type {string} */ value) => `${value} (profile)`,
+        hint: 'Set by the profile',
+        note: (/** @type {string} */ value) => `0 stands for the profile’s value, ${value}.`,
+      },
+      automatic: {
+        value: (/** @type {string} */ value) => `${value} (automatic)`,
+        hint: 'Set automatically',
+        note: (/** @type {string} */ value) => `0 stands for an automatic value, here ${value}.`,
+      },
+      'no-limit': { value: () => 'no limit', hint: 'No limit', note: () => '0 means no limit.' },
+    },
+    turnOff: (/** @type {string} */ setting) => `To turn this off, set ${setting}.`,
     custom: 'Custom',
     cluster: 'cluster',
     labels: /** @type {Record<string, string>} */ ({

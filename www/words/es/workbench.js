@@ -91,6 +91,20 @@ export default {
 
   settings: {
     showHelp: 'Explicar cada uno',
+    zeros: {
+      profile: {
+        value: (/** @type {string} */ value) => `${value} (perfil)`,
+        hint: 'Lo fija el perfil',
+        note: (/** @type {string} */ value) => `0 representa el valor del perfil, ${value}.`,
+      },
+      automatic: {
+        value: (/** @type {string} */ value) => `${value} (automático)`,
+        hint: 'Se fija automáticamente',
+        note: (/** @type {string} */ value) => `0 representa un valor automático, aquí ${value}.`,
+      },
+      'no-limit': { value: () => 'sin límite', hint: 'Sin límite', note: () => '0 significa sin límite.' },
+    },
+    turnOff: (/** @type {string} */ setting) => `Se desactiva con ${setting}.`,
     custom: 'Personalizada',
     cluster: 'clúster',
     labels: /** @type {Record<string, string>} */ ({
