@@ -191,11 +191,11 @@ test('varying another setting keeps the chosen measure', async ({ page }) => {
   await field(page, say.fixed[0]).fill('loss=30%\ntcp-fallback=false');
   await button(page, say.run).click();
   await expect(headline(page)).toContainText('with indirect checks 1');
-  await expect(headline(page)).toContainText('false alarms per minute');
+  await expect(headline(page)).toContainText(/false alarms? per minute/);
   await field(page, say.measure).selectOption('detection-time');
   await expect(headline(page)).toContainText('Detecting the failure');
   await field(page, say.measure).selectOption('false-alarms');
-  await expect(headline(page)).toContainText('false alarms per minute');
+  await expect(headline(page)).toContainText(/false alarms? per minute/);
 });
 
 test('the control for the axis says which scale is drawn', async ({ page }) => {

@@ -127,7 +127,8 @@ for (const [name, played] of Object.entries(EXPERIMENTS)) {
     assert.equal(Boolean(offer), ['late restart', 'cut', 'join'].includes(name));
     assert.equal(experiment.includes('A crash of a random node'), name === 'cut' || name === 'join');
 
-    const whatIf = new Measurement(offer ? glue.accept_offer(run, run, 'nodes').after : run, null);
+    const measured = offer ? glue.accept_offer(run, run, 'nodes').after : run;
+    const whatIf = new Measurement(measured, measured);
     const twoSeeds = { ...pool, ask: (...request) => (request[1] === 'seedCount' ? 2 : pool.ask(...request)) };
     await whatIf.run('nodes', { pool: twoSeeds, cache: new SampleCache(), signal });
     whatIf.inRounds = null;

@@ -9,7 +9,7 @@ import { tableOf } from '../../../www/tools/lab/table.js';
 import { valuesIn } from '../../../www/tools/lab/values.js';
 import { changedSettings } from '../../../www/tools/title/details.js';
 import { Settings } from '../../../www/tools/workbench/settings.js';
-import { app, frame, open } from '../app/app.js';
+import { app, caption, frame, open } from '../app/app.js';
 import { answer, glue, questionsFor, runAfter, worker } from '../what-if/lab.js';
 
 const { protocols } = glue.catalog();
@@ -124,6 +124,7 @@ test('the workbench shows the value that takes effect, and explains a zero that 
     '3',
     '0 stands for the profile’s value, 3. To turn this off, set indirect=false.',
   ]);
+  assert.equal(caption(), 'Indirect checks is now 3 (profile).');
 });
 
 test('the title names what a zero stands for', async () => {

@@ -2,13 +2,29 @@
 import { deedOf } from '../../actions/cluster.js';
 import { servicesOf } from '../../actions/services.js';
 import { available } from '../../actions/targets.js';
+import { specialZero, zeroText } from '../../captions/zeros.js';
 import { namesOf, numberedNodes } from '../../engine/acts.js';
 import { isLocked } from '../../session/allowed.js';
+import { commandedSettings } from '../../session/setup.js';
 import { isUp } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
+import { readable } from './values.js';
 
 /** @import { App } from '../../app.js' */
 /** @import { Deed, Knob } from '../../engine/types.js' */
+
+/**
+ * Returns a setting's new value, or what it stands for under the settings on screen if it is a special zero.
+ * @param {App} app
+ * @param {Knob} knob
+ * @param {string} value
+ */
+async function effectiveValue({ client, setup, run, protocol }, { name }, value) {
+  if (!specialZero(protocol.zeros, name, value)) return value;
+  const zeros = await client.ask('zeros', { ...setup, knobs: { ...setup.knobs, ...commandedSettings(run) } });
+  const zero = specialZero(zeros, name, value);
+  return zero ? zeroText(zero, readable) : value;
+}
 
 /** Of the commands that no other button stands for, so many have one outside the workbench. */
 const OWN = Object.freeze(['own', 'own2', 'own3', 'own4']);
@@ -99,7 +115,9 @@ export const DEEDS = {
   wipe: { commands: true, act: (app, /** @type {number[]} */ nodes) => app.command(`restart ${namesOf(nodes)} empty`, words.did.wiped(nodes)) },
   /** Changes a setting of the run on screen. */
   set: {
-    act: (app, /** @type {Knob} */ knob, /** @type {string} */ value) =>
-      isLocked(knob.name) ? app.say(words.refused.locked(knob.label)) : app.command(`set ${knob.name} ${value}`, words.did.set(knob.label, value)),
+    async act(app, /** @type {Knob} */ knob, /** @type {string} */ value) {
+      if (isLocked(knob.name)) return app.say(words.refused.locked(knob.label));
+      return app.command(`set ${knob.name} ${value}`, words.did.set(knob.label, await effectiveValue(app, knob, value)));
+    },
   },
 };

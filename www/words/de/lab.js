@@ -44,7 +44,7 @@ export const lab = {
       'estimate-error': (amount) => `beträgt der Schätzfehler ${amount}`,
       'detection-time': (amount) => `dauert die Ausfallerkennung ${amount}`,
       missed: (amount) => `verfehlt das Update ${amount} der Knoten`,
-      'false-alarms': (amount) => `gibt es ${amount} Fehlalarme pro Minute`,
+      'false-alarms': (amount) => `gibt es ${amount} ${amount === '1' ? 'Fehlalarm' : 'Fehlalarme'} pro Minute`,
       'request-latency': (amount) => `dauert eine typische Anfrage ${amount}`,
       'failed-requests': (amount) => `scheitern ${amount} der Anfragen`,
       messages: (amount) => `sendet der Cluster ${amount} Nachrichten pro Sekunde`,

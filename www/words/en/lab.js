@@ -90,7 +90,8 @@ export const lab = {
       'estimate-error': (amount) => `the estimate is off by ${amount}`,
       'detection-time': (amount) => `detecting the failure takes ${amount}`,
       missed: (amount) => `the update misses ${amount} of the nodes`,
-      'false-alarms': (amount) => `there are ${amount} false alarms per minute`,
+      'false-alarms': (amount) =>
+        `there ${amount === '1' ? 'is 1 false alarm' : `are ${amount} false alarms`} per minute`,
       'request-latency': (amount) => `a typical request takes ${amount}`,
       'failed-requests': (amount) => `${amount} of the requests fail`,
       messages: (amount) => `the cluster sends ${amount} messages per second`,

@@ -48,7 +48,7 @@ export const lab = {
       'estimate-error': (amount) => `el error de la estimación es ${amount}`,
       'detection-time': (amount) => `detectar el fallo lleva ${amount}`,
       missed: (amount) => `queda sin alcanzar el ${amount} de los nodos`,
-      'false-alarms': (amount) => `hay ${amount} falsos positivos por minuto`,
+      'false-alarms': (amount) => `hay ${amount} ${amount === '1' ? 'falso positivo' : 'falsos positivos'} por minuto`,
       'request-latency': (amount) => `una petición típica tarda ${amount}`,
       'failed-requests': (amount) => `falla el ${amount} de las peticiones`,
       messages: (amount) => `el clúster envía ${amount} mensajes por segundo`,
