@@ -151,6 +151,13 @@ test('an unedited question follows the stage, and runs again only if it has chan
   await expect(button(page, say.ready.run)).toHaveAttribute('aria-pressed', 'true');
 });
 
+test('the values proposed for k surround the preset’s', async ({ page }) => {
+  await open(page);
+  await field(page, say.vary).selectOption('k');
+  // The smallest size has ten nodes, which stop after eight sends.
+  await expect(field(page, say.values)).toHaveValue('4, 8, 16');
+});
+
 test('going back to a measure runs nothing again', async ({ page }) => {
   await page.addInitScript(trackRequests);
   await open(page);

@@ -264,7 +264,10 @@ export class Form {
   /** @param {Knob} knob */
   #proposedFor(knob) {
     const [result] = this.#listed;
-    const values = (result?.question ?? this.#question)?.setup.knobs ?? {};
+    const question = result?.question ?? this.#question;
+    // A point also has the preset's settings, but the varied one at only the first of its values.
+    const { [question?.knob ?? '']: _, ...effective } = result?.points[0].cell.setup.knobs ?? {};
+    const values = { ...effective, ...question?.setup.knobs };
     const sizes = valuesIn(this.#controls.nodes.value)
       .map(Number)
       .filter((size) => size > 0);

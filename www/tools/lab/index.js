@@ -16,8 +16,10 @@ export default (app) => {
   /** @param {import('./types.js').Handover} [handed] */
   async function open(handed) {
     const { Lab } = await import('./lab.js').catch(failLoad);
+    const stage = stageOf(app.run);
+    const inherited = made?.said === words ? undefined : made?.lab.ownQuestionFor(stage);
     if (made?.said !== words) made = { said: words, lab: new Lab(app, dialog) };
-    made.lab.open(stageOf(app.run), handed);
+    made.lab.open(stage, handed, inherited);
   }
   return {
     actions: {

@@ -68,8 +68,9 @@ export class Lab {
    * Another system starts from its first question.
    * @param {Stage} stage
    * @param {import('./types.js').Handover} [handed]
+   * @param {Question} [inherited] The edited question of a Lab that this one replaces.
    */
-  async open(stage, handed) {
+  async open(stage, handed, inherited) {
     const previous = this.#stage;
     this.#dialog.render({ title: words.lab.title, body: this.#body });
     this.#dialog.open();
@@ -84,11 +85,30 @@ export class Lab {
       signal.throwIfAborted();
       this.#list.replaceChildren(...ready.map((one) => this.#questionButton(one)));
       this.#form.element.hidden = false;
-      if (handed) this.#choose(questionAbout(handed.run, stage.protocol, handed.plan));
+      const own = handed ? questionAbout(handed.run, stage.protocol, handed.plan) : inherited;
+      if (own) this.#chooseOwn(own);
       else if (!this.#form.isEdited) this.#follow(ready.find(({ id }) => id === this.#ready?.id) ?? ready[0]);
     } catch (error) {
       if (!signal.aborted) this.#fail(error);
     }
+  }
+
+  /**
+   * Returns the user's own question, if it was asked about this system.
+   * @param {Stage} stage
+   */
+  ownQuestionFor(stage) {
+    const isKept = this.#form.isEdited && this.#stage !== null && isSame(systemOf(stage), systemOf(this.#stage));
+    return isKept ? this.#result?.question : undefined;
+  }
+
+  /**
+   * Asks a question that stays, like an edited one, whatever happens on the stage.
+   * @param {Question} question
+   */
+  #chooseOwn(question) {
+    this.#choose(question);
+    this.#form.isEdited = true;
   }
 
   #clear() {

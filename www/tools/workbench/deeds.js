@@ -117,7 +117,9 @@ export const DEEDS = {
   set: {
     async act(app, /** @type {Knob} */ knob, /** @type {string} */ value) {
       if (isLocked(knob.name)) return app.say(words.refused.locked(knob.label));
-      return app.command(`set ${knob.name} ${value}`, words.did.set(knob.label, await effectiveValue(app, knob, value)));
+      const { signal } = app.navigation;
+      const effective = await effectiveValue(app, knob, value);
+      if (!signal.aborted) await app.command(`set ${knob.name} ${value}`, words.did.set(knob.label, effective));
     },
   },
 };
