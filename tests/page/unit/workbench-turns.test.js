@@ -287,3 +287,12 @@ test('in Compare, Stats gives each side its own figures', async () => {
   assert.match(right, /B\/s$/);
   assert.notEqual(right, left);
 });
+
+test('Compare starts from what a special zero stands for', async () => {
+  await open(scenario('protocol swim; nodes 6'));
+  const { knobs, zeros } = app.protocol;
+  const variables = variablesOf({ setup: app.done, knobs, zeros, catalog: app.catalog }, []);
+  const { value, suggestion } = variables.find(({ name }) => name === 'indirect-checks');
+  // memberlist's DefaultLANConfig has IndirectChecks: 3.
+  assert.deepEqual([value, suggestion], ['3', '5']);
+});

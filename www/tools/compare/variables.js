@@ -1,7 +1,9 @@
 /** What can differ between two compared runs: the protocol, size, topology, seed, or any knob. */
+import { specialZero } from '../../captions/zeros.js';
 import { changeSetup, declaredPresetOf, reshapedToCompare } from '../../session/setup.js';
 import { shortLabel, words } from '../../words/words.js';
 
+/** @import { ZeroEntry } from '../../engine/generated.js' */
 /** @import { Catalog, Knob, Setup } from '../../engine/types.js' */
 /**
  * @typedef {object} Variable
@@ -22,11 +24,11 @@ const COMMON = ['protocol', 'nodes', 'topology', 'loss', 'latency'];
 
 /**
  * Returns the variables, the main ones first.
- * @param {{ setup: Setup, knobs: Knob[], catalog: Catalog }} run
+ * @param {{ setup: Setup, knobs: Knob[], zeros?: readonly ZeroEntry[], catalog: Catalog }} run
  * @param {readonly string[]} rivals The protocols for which the run's commands mean something, as What if lists them.
  * @returns {Variable[]}
  */
-export function variablesOf({ setup, knobs, catalog }, rivals) {
+export function variablesOf({ setup, knobs, zeros = [], catalog }, rivals) {
   const { nodes_on_page: sizes, seed: seeds } = catalog.limits;
   // The catalog's custom topology is only an example of the syntax, so the run's own takes its place.
   const shapes = [
@@ -42,7 +44,8 @@ export function variablesOf({ setup, knobs, catalog }, rivals) {
     { name: 'seed', value: String(setup.seed), next: (Number(setup.seed) + 1) % seeds[1] },
   ].map((variable) => ({ ...variable, label: words.settings.labels[variable.name], help: '' }));
   const own = knobs.map(({ name, label, help, kind, range, ...knob }) => {
-    const value = setup.knobs[name] ?? knob.default;
+    const written = setup.knobs[name] ?? knob.default;
+    const value = specialZero(zeros, name, written)?.value ?? written;
     const choices = (kind === 'switch' ? ['true', 'false'] : knob.choices).map((one) => ({ name: one, label: one }));
     const next = ['int', 'number'].includes(kind) && range ? Math.min(range[1], Number(value) + 2) : undefined;
     return { name, label, help, kind, value, choices, next };

@@ -14,7 +14,7 @@ const FIRST = 'fanout';
 
 /**
  * @typedef {object} Doors
- * @property {() => { setup: Setup, knobs: Knob[], catalog: Catalog }} current
+ * @property {() => Parameters<typeof variablesOf>[0]} current
  * @property {(setup: Setup) => Promise<Problem[]>} check
  * @property {(setup: Setup) => Promise<string[]>} rivals Returns the protocols that What if offers for a run.
  * @property {() => AbortSignal} navigation Returns the signal of the current one.
