@@ -118,7 +118,7 @@ export class UndoStack {
     this.#undone = [];
   }
 
-  /** Keeps the gestures for a new run that has the same commands, as after a change in What if. */
+  /** Keeps the gestures for a new run that has the same commands, as with another seed. */
   carryOver() {
     this.#dropIfOutdated();
     this.#done = this.#done
