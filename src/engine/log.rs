@@ -63,6 +63,7 @@ pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line)
         elects,
         messages: &protocol.messages(),
         name: &|update| run.name(update),
+        deleted_by: &|update| run.deleted_by(update),
     };
     describe(terms, index, line)
 }
@@ -75,6 +76,8 @@ struct Terms<'a> {
     elects: bool,
     messages: &'a [MessageKind<'a>],
     name: &'a dyn Fn(Update) -> String,
+    /// Names what a removal deleted, and returns `None` for any other update.
+    deleted_by: &'a dyn Fn(Update) -> Option<String>,
 }
 
 fn describe_command(node: NodeId, peer: NodeId, command: &str) -> (&'static str, String) {
@@ -93,7 +96,32 @@ fn describe_update(node: NodeId, peer: NodeId, update: &str, means: Means) -> (&
     }
 }
 
-fn describe(Terms { crashed, places, elects, messages, name }: Terms<'_>, index: u64, line: &Line) -> LogLine {
+fn describe_fate(fate: Fate, effect: Effectiveness) -> (&'static str, &'static str) {
+    match (fate, effect.has(Effectiveness::USEFUL), effect.has(Effectiveness::REDUNDANT)) {
+        (Fate::Arrives, true, _) => ("useful", "delivered a new update"),
+        (Fate::Arrives, _, true) => ("redundant", "was redundant"),
+        (Fate::Arrives, ..) => ("message", "arrived"),
+        (Fate::Cut, ..) if effect.has(Effectiveness::WAITS) => ("refused", "is waiting (partition)"),
+        (Fate::Lost, ..) if effect.has(Effectiveness::CLOSED) => ("lost", "was lost (connection closed)"),
+        (Fate::Lost, ..) => ("lost", "was lost"),
+        (Fate::Down, ..) => ("refused", "was not delivered (node down)"),
+        (Fate::Cut, ..) => ("refused", "was not delivered (partition)"),
+        (Fate::Refused, ..) => ("refused", "was rejected"),
+    }
+}
+
+fn describe_removal(node: NodeId, peer: NodeId, deleted: &str, means: Means) -> (&'static str, String) {
+    match means {
+        Means::Own => ("wrote", format!("Node {node} removed {deleted}")),
+        _ => describe_update(node, peer, &format!("the removal of {deleted}"), means),
+    }
+}
+
+fn describe(
+    Terms { crashed, places, elects, messages, name, deleted_by }: Terms<'_>,
+    index: u64,
+    line: &Line,
+) -> LogLine {
     let Line { at, node, peer, event } = line;
     let (kind, text) = match event {
         Event::Command(command) => describe_command(*node, *peer, command),
@@ -106,7 +134,8 @@ fn describe(Terms { crashed, places, elects, messages, name }: Terms<'_>, index:
         Event::Befell(Occasion::Restarted) => ("up", format!("Node {node} restarted with its saved state")),
         Event::Befell(Occasion::Wiped) => ("up", format!("Node {node} restarted with an empty disk")),
         Event::Befell(Occasion::Forgot(update)) => {
-            ("forgot", format!("Node {node} purged the tombstone for {}", name(*update)))
+            let deleted = deleted_by(*update).unwrap_or_else(|| name(*update));
+            ("forgot", format!("Node {node} purged the tombstone for {deleted}"))
         }
         Event::Befell(Occasion::Said(reason)) if *node == NodeId::NOBODY => ("waiting", reason.to_string()),
         Event::Befell(Occasion::Said(answer)) => ("said", format!("Node {node} replies: {answer}")),
@@ -137,21 +166,13 @@ fn describe(Terms { crashed, places, elects, messages, name }: Terms<'_>, index:
             ),
         ),
         Event::Believed(belief, source) => ("belief", describe_status_change(crashed, *node, *peer, *belief, *source)),
-        Event::Learned(update, means) => describe_update(*node, *peer, &name(*update), *means),
+        Event::Learned(update, means) => match deleted_by(*update) {
+            Some(deleted) => describe_removal(*node, *peer, &deleted, *means),
+            None => describe_update(*node, *peer, &name(*update), *means),
+        },
         Event::Message(kind, fate, effect) => {
             let name = messages[usize::from(*kind)].name;
-            let (kind, outcome) = match (fate, effect.has(Effectiveness::USEFUL), effect.has(Effectiveness::REDUNDANT))
-            {
-                (Fate::Arrives, true, _) => ("useful", "delivered a new update"),
-                (Fate::Arrives, _, true) => ("redundant", "was redundant"),
-                (Fate::Arrives, ..) => ("message", "arrived"),
-                (Fate::Cut, ..) if effect.has(Effectiveness::WAITS) => ("refused", "is waiting (partition)"),
-                (Fate::Lost, ..) if effect.has(Effectiveness::CLOSED) => ("lost", "was lost (connection closed)"),
-                (Fate::Lost, ..) => ("lost", "was lost"),
-                (Fate::Down, ..) => ("refused", "was not delivered (node down)"),
-                (Fate::Cut, ..) => ("refused", "was not delivered (partition)"),
-                (Fate::Refused, ..) => ("refused", "was rejected"),
-            };
+            let (kind, outcome) = describe_fate(*fate, *effect);
             (kind, format!("{name} from node {peer} to node {node} {outcome}"))
         }
     };

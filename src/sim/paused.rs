@@ -102,18 +102,34 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             }
             (Instruction::Own(_), _) => unreachable!("only a protocol's own command gives this instruction"),
         };
-        // A trace names a decrement while its handler is still running.
-        if order == Order::Remove && self.is_counter() {
-            self.injected_text.removals.extend(self.protocol.next_merged_write(node, self.node(node)));
-        }
-        let written = self.tally.order().len();
         if let Some(monitoring) = &mut self.monitoring {
             monitoring.links.current = CommandId(Some(command));
         }
-        self.serve(node, command, order);
-        if order == Order::Remove && !self.is_counter() {
-            self.injected_text.removals.extend(&self.tally.order()[written..]);
+        if order == Order::Remove { self.serve_removal(node, command) } else { self.serve(node, command, order) }
+    }
+
+    /// Runs `remove` at a node, and records the updates that it writes as removals.
+    fn serve_removal(&mut self, node: NodeId, command: usize) {
+        let earlier_removals = self.injected_text.removals.len();
+        let written = self.tally.order().len();
+        let before = self.writes_in_value(node);
+        // A trace names the removal while its handler is still running.
+        self.injected_text.removals.extend(self.protocol.next_merged_write(node, self.node(node)));
+        self.serve(node, command, Order::Remove);
+        // A node that has nothing to delete may write nothing.
+        self.injected_text.removals.truncate(earlier_removals);
+        let after = self.writes_in_value(node);
+        let deleted = Vec::from_iter(before.into_iter().filter(|write| !after.contains(write)));
+        for &removal in &self.tally.order()[written..] {
+            self.injected_text.removals.push(removal);
+            self.injected_text.deleted.insert(removal, deleted.clone());
         }
+    }
+
+    /// Returns the writes that a node's value consists of under a merge rule.
+    fn writes_in_value(&self, node: NodeId) -> Vec<Update> {
+        let rows = self.protocol.reporter().state(self.node(node)).into_iter().flat_map(|card| card.rows);
+        rows.filter(|row| row.id == "value").flat_map(|row| row.items).filter_map(|item| item.write).collect()
     }
 
     /// Runs the commands and connection events that waited while `node` was paused and are now next in line. `handled`

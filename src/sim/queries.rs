@@ -15,6 +15,7 @@ use crate::sim::network::Cuts;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns the current simulated time.
@@ -299,19 +300,33 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.injected_text.removals.contains(&update)
     }
 
+    /// Returns what a removal deleted, such as `“pear”`. Returns `None` for any other update, and for a decrement.
+    pub(crate) fn deleted_by(&self, removal: Update) -> Option<String> {
+        const MAX_NAMED: usize = 3;
+        let writes = self.injected_text.deleted.get(&removal).filter(|_| !self.is_counter())?;
+        // Several writes can add the same element to a set.
+        let names = BTreeSet::from_iter(writes.iter().map(|write| self.name(*write)));
+        Some(match names.len() {
+            0 => "nothing".into(),
+            1..=MAX_NAMED => Vec::from_iter(names).join(", "),
+            count => format!("{count} values"),
+        })
+    }
+
     /// Returns whether every write is an increment or a decrement, whatever its text.
     pub(super) fn is_counter(&self) -> bool {
         self.settings.has("merge") && self.settings.choice("merge") == "counter"
     }
 
-    /// Returns a short name for an update: its injected text, the protocol's name for it, or else a letter (A to Z,
-    /// then A2, B2 and so on) by its position among all writes. Returns `None` if it has no name and was not written in
-    /// this run.
+    /// Returns a short name for an update: its injected text, the protocol's name for it, "removal", or else a letter
+    /// (A to Z, then A2, B2 and so on) by its position among all writes. Returns `None` if it has no name and was not
+    /// written in this run.
     pub(crate) fn short_name(&self, update: Update) -> Option<String> {
         if self.is_counter() && (self.tally.of(update).is_some() || self.pending_writes().contains(&update)) {
             return Some(if self.is_removal(update) { "-1" } else { "+1" }.into());
         }
         let given = self.word(update).map(String::from).or_else(|| self.protocol.reporter().update_name(update));
+        let given = given.or_else(|| self.is_removal(update).then(|| "removal".into()));
         given.or_else(|| update.letter_among(self.tally.order(), &self.pending_writes()))
     }
 

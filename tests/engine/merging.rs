@@ -153,7 +153,27 @@ fn the_log_shows_when_a_tombstone_is_purged() {
     let told = run.log(0, 10_000).into_iter().filter(|line| line.kind == "forgot");
     let told: Vec<_> = told.map(|line| (line.text, line.at_us > 51e6)).collect();
     assert_eq!(told.len(), NODES as usize);
-    assert!(told.contains(&("Node 2 purged the tombstone for “B”".into(), true)), "{told:?}");
+    assert!(told.contains(&("Node 2 purged the tombstone for “A”".into(), true)), "{told:?}");
+}
+
+#[test]
+fn the_log_shows_a_removal_as_a_removal() {
+    let log = |rule: &str, commands: &[&str]| {
+        let mut run = registry::begin(&setup("anti-entropy", &[("merge", rule)], commands)).expect("it runs");
+        run.advance(second(20), u64::MAX);
+        Vec::from_iter(run.log(0, 10_000).into_iter().map(|line| line.text)).join("\n")
+    };
+    for (rule, remover) in [("or-set", 2), ("tombstones", 1)] {
+        let text = log(rule, &["0s inject 1 pear", &format!("10s remove {remover}")]);
+        assert!(text.contains(&format!("Node {remover} removed “pear”\n")), "{text}");
+        assert!(text.contains("Node 3 received the removal of “pear” from node"), "{text}");
+        assert!(!text.contains("“B”"), "{text}");
+    }
+    let text = log("or-set", &["0s remove 2", "1s inject 1 pear", "1s inject 3 fig", "10s remove 2"]);
+    assert!(text.contains("Node 2 removed nothing") && text.contains("Node 2 removed “fig”, “pear”"), "{text}");
+    // A removal that finds nothing to delete takes no version, so the next write is no removal.
+    assert!(log("tombstones", &["0s remove 2", "1s inject 2"]).contains("Node 2 wrote “A”"));
+    assert!(log("counter", &["0s remove 2"]).contains("Node 2 wrote “-1”"));
 }
 
 #[test]

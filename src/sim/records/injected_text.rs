@@ -14,6 +14,8 @@ pub(in crate::sim) struct InjectedText {
     merged: BTreeMap<Update, Rc<str>>,
     /// The updates that `remove` has written. They have no value of their own.
     pub removals: Vec<Update>,
+    /// For each removal, the writes that it took out of its writer's value.
+    pub deleted: BTreeMap<Update, Vec<Update>>,
 }
 
 impl InjectedText {
