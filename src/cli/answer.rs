@@ -359,8 +359,11 @@ fn outcome(question: &ActionQuestion) -> String {
             format!("The restarts took {seconds:.3} s, with {:.3} s of downtime.", downtime / 1e6)
         }
         (Some(end), ..) if let Some(cause) = &question.outage_cause => {
-            let fault = Instant::from_micros(cause.start as u64);
-            format!("That took {:.3} s, counted from the fault at {fault}.", (end - cause.start) / 1e6)
+            let start = Instant::from_micros(cause.start as u64);
+            let is_repair =
+                matches!(cause.action, QuestionAction::Restart | QuestionAction::Resume | QuestionAction::Heal);
+            let event = if is_repair { "repair" } else { "fault" };
+            format!("That took {:.3} s, counted from the {event} at {start}.", (end - cause.start) / 1e6)
         }
         (Some(end), ..) => format!("That took {:.3} s.", (end - question.start) / 1e6),
         (_, Some(Reason::Unwatched), _) => format!("{verdict}: no live node watches {}.", nodes(&question.unwatched)),

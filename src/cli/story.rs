@@ -309,7 +309,8 @@ fn obstacle(count: &StoryCount) -> String {
         return missing_path(gap, &Vec::from_iter(lacking.map(NodeId::new)));
     }
     let text = match (count.reason, count.waiting) {
-        (Some(Reason::Unwatched), _) => "no live node watches it",
+        (Some(Reason::Unwatched), _) if count.unwatched == count.subjects => "no live node watches it",
+        (Some(Reason::Unwatched), _) => return format!("no live node watches {}", named(&count.unwatched)),
         (Some(reason), _) => because(reason),
         (_, Some(Waiting::Heal)) => "needs a heal",
         (_, Some(Waiting::Resume)) => "needs a resume",

@@ -147,6 +147,7 @@ export type ActionQuestion = {
   /**
    * If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. A partition
    * stops being the cause at a heal, another partition, or the loss of a master or leader on the majority side.
+   * However, the cause is never later than the action from which a pending takeover is timed, which can be a repair.
    */
   outage_cause: OutageCause | null,
   /** Whether the outage, or the first takeover in `steps`, has another cause than this action. */
@@ -2549,9 +2550,11 @@ export type StoryCount = {
   noun: string,
   /**
    * If `kind` is `dead`, `left` or `back`, the nodes that died, left or came back. A later command may have removed
-   * some from this set.
+   * some from this set. It omits the `unwatched` ones, unless that leaves none.
    */
   subjects: NodeSet,
+  /** The crashed or paused nodes that no live node monitors, and that the count says nothing about. */
+  unwatched: NodeSet,
   /**
    * The update or item. `None` if there are several, and under a merge rule, where a node that has an update may
    * still show another value.

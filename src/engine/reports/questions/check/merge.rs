@@ -3,6 +3,7 @@
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::report::{MergedWrite, MergedWrites, QuestionAction as Action};
 use crate::engine::reports::world::World;
+use crate::lab::facts::is_incomplete;
 use crate::observe::tally::UpdateTally;
 use crate::protocol::{NodeId, Update};
 use crate::report::Causality;
@@ -35,11 +36,13 @@ pub(crate) fn tracked(world: &dyn World, action: Action, latest: Vec<Update>) ->
     let newest_first = tally.order().iter().copied().rev().filter(can_spread);
     let mut updates = Vec::from_iter(newest_first.filter(|update| writers.insert(update.subject)));
     updates.reverse();
-    updates.extend(latest);
+    updates.extend(&latest);
     if tracks_winner(world, action)
         && let Some(winner) = winner(world, &updates)
     {
-        return vec![winner];
+        // If the latest write is on no live node, and the surviving winner has nowhere left to go, the loss is the result.
+        let is_loss = !can_spread(last) && !is_incomplete(world, winner);
+        return if is_loss { latest } else { vec![winner] };
     }
     updates
 }

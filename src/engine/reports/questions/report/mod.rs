@@ -171,6 +171,7 @@ pub struct ActionQuestion {
     pub downtime: Option<f64>,
     /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. A partition
     /// stops being the cause at a heal, another partition, or the loss of a master or leader on the majority side.
+    /// However, the cause is never later than the action from which a pending takeover is timed, which can be a repair.
     pub outage_cause: Option<OutageCause>,
     /// Whether the outage, or the first takeover in `steps`, has another cause than this action.
     pub has_other_cause: bool,

@@ -43,10 +43,6 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         Outlook::Waiting(waiting) if ending == StoryEnding::Stuck => (None, Some(waiting)),
         _ => (None, None),
     };
-    let subjects = match &question.raised.topic {
-        Topic::Dead(nodes) | Topic::Back(nodes) | Topic::Left { nodes, .. } => NodeSet::of(nodes.iter().copied()),
-        _ => NodeSet::default(),
-    };
     let is_update = kind == QuestionKind::Update;
     let round = world.gossip_interval().filter(|_| is_update);
     let is_stuck = ending == StoryEnding::Stuck;
@@ -67,7 +63,8 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         yes: poll.yes,
         total: poll.total,
         noun: poll.noun,
-        subjects,
+        subjects: counted_subjects(&question.raised.topic, &poll),
+        unwatched: NodeSet::of(poll.unwatched.iter().copied()),
         outcome: poll.outcome.or_else(|| question.outcome(world)),
         is_majority: is_update && has_majority(world, &poll.answers),
         value: poll.value.filter(|_| poll.is_removal || merge::merge_rule(world).is_none()),
@@ -85,6 +82,15 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         takeovers: Vec::new(),
         downtime: question.downtime(world),
     }
+}
+
+/// Returns the value of [`StoryCount::subjects`].
+fn counted_subjects(topic: &Topic, poll: &Poll) -> NodeSet {
+    let (Topic::Dead(nodes) | Topic::Back(nodes) | Topic::Left { nodes, .. }) = topic else {
+        return NodeSet::default();
+    };
+    let is_counted = |node: &NodeId| poll.total == 0 || poll.unwatched.binary_search(node).is_err();
+    NodeSet::of(nodes.iter().copied().filter(is_counted))
 }
 
 /// Returns the values of [`StoryCount::kind`] and [`StoryCount::has_left`] for `topic`. A node that is killed while it

@@ -161,10 +161,12 @@ impl StoryWriter {
         } else {
             self.lines.begin_action(&acted.nodes);
         }
+        let commands = action.commands[0] as usize..scene.world.acted();
         for mut watch in std::mem::take(&mut self.watches) {
             let before = watch.before.take().expect("`prepare` has counted");
             let effect = watch.effect_of(scene, &acted, &before);
-            if matches!(effect, CommandEffect::Continue | CommandEffect::Defer) && watch.is_asked_again(scene, &acted) {
+            let goes_on = matches!(effect, CommandEffect::Continue | CommandEffect::Defer);
+            if goes_on && watch.is_asked_again(scene, &acted, commands.clone()) {
                 has_own_result = false;
                 let is_spreading = before.kind == QuestionKind::Update && before.ending == StoryEnding::Interrupted;
                 action.during = is_spreading.then(|| Box::new(before.clone()));
@@ -181,7 +183,6 @@ impl StoryWriter {
             }
         }
 
-        let commands = action.commands[0] as usize..scene.world.acted();
         let line = self.lines.push(scene.world, StoryEvent::Action(action));
         match acted.raised() {
             Some(raised) if has_own_result => self.watch(scene, Watch::new(line, commands, raised)),

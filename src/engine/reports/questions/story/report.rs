@@ -214,8 +214,10 @@ pub struct StoryCount {
     /// The plural noun for what is counted, such as "nodes" or "shards".
     pub noun: &'static str,
     /// If `kind` is `dead`, `left` or `back`, the nodes that died, left or came back. A later command may have removed
-    /// some from this set.
+    /// some from this set. It omits the `unwatched` ones, unless that leaves none.
     pub subjects: NodeSet,
+    /// The crashed or paused nodes that no live node monitors, and that the count says nothing about.
+    pub unwatched: NodeSet,
     /// The update or item. `None` if there are several, and under a merge rule, where a node that has an update may
     /// still show another value.
     pub value: Option<String>,

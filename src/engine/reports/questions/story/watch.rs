@@ -164,15 +164,16 @@ impl Watch {
         }
     }
 
-    /// Returns whether a new command waits for the same condition as the watched action.
-    pub fn is_asked_again(&self, scene: &Scene<'_>, acted: &Acted<'_>) -> bool {
+    /// Returns whether a new command waits for the same condition as the watched action. `commands` are those of the new
+    /// command's line, which may have been merged with earlier ones.
+    pub fn is_asked_again(&self, scene: &Scene<'_>, acted: &Acted<'_>, commands: Range<usize>) -> bool {
         let Some(new) = acted.raised() else { return false };
         match (&new.topic, &scene.question(self).raised.topic) {
             // Under a merge rule, a fault asks about all writes, but their own lines already tell how they fare. A
             // repair needs a result of its own, because it ends the lines of the writes that were stuck.
             (Topic::Updates(all), Topic::Updates(own)) if !is_repair(new.action) => all.ends_with(own),
             // Each shard's outage is the result of its own fault.
-            (Topic::Service(_), _) if !self.is_late && scene.outages.is_open_since(new.command()) => false,
+            (Topic::Service(_), _) if !self.is_late && scene.outages.is_open_since(commands) => false,
             (new, old) => new == old,
         }
     }
@@ -185,7 +186,9 @@ impl Watch {
     fn gives_way_to(&self, scene: &Scene<'_>, new: &Raised) -> bool {
         let old = &scene.question(self).raised;
         let takes_holder = scene.outages.is_open_since(new.command());
-        let disturbs = takes_holder || new.outage_cause.is_some() || scene.outages.is_begun_by(new);
+        let has_other_cause =
+            new.outage_cause.as_ref().is_some_and(|cause| !self.commands.contains(&(cause.command as usize)));
+        let disturbs = takes_holder || has_other_cause || scene.outages.is_begun_by(new);
         match old.action {
             Action::Rolling => disturbs,
             Action::Failover => disturbs && self.has_promoted_all(old),

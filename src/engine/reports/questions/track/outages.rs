@@ -61,6 +61,8 @@ pub(crate) struct Outages {
     leaves: Vec<(NodeId, usize)>,
     /// The fault from which the cluster as a whole is recovering. That can outlast every seat's outage.
     fault: Option<OutageCause>,
+    /// The actions that an outage is timed from, or may yet be.
+    actions: Vec<OutageCause>,
     /// The nodes that took over in the latest activity.
     pub successors: Vec<(NodeId, Option<Cause>)>,
 }
@@ -71,6 +73,7 @@ impl Outages {
     pub fn prepare(&mut self, world: &dyn World, sides: &Sides, recovery: QuestionState) {
         self.find_holders(world, sides);
         self.check_holders(world, sides, None, None);
+        self.drop_past_actions();
         if recovery == QuestionState::Open {
             return;
         }
@@ -82,6 +85,17 @@ impl Outages {
                 outage.is_blocked = !fillable.contains(id);
             }
         }
+    }
+
+    fn drop_past_actions(&mut self) {
+        let mut actions = std::mem::take(&mut self.actions);
+        actions.retain(|earlier| {
+            // These take effect some time after their commands.
+            let is_delayed = matches!(earlier.action, Action::Leave | Action::Rolling);
+            let mut causes = self.outages().filter_map(|outage| outage.cause);
+            is_delayed || causes.any(|cause| cause.command == earlier.command as usize)
+        });
+        self.actions = actions;
     }
 
     /// Finds the holders that no takeover has announced: the first ones, and those to which keys have been moved.
@@ -126,8 +140,22 @@ impl Outages {
             self.leaves.retain(|(node, _)| world.is_up(*node));
         }
         if let Some(raised) = raised {
-            raised.outage_cause = self.record_fault(raised);
+            let fault = self.record_fault(raised);
+            let start = fault.as_ref().map_or(micros(raised.start), |fault| fault.start);
+            // The stopwatch must not start later than a takeover that it waits for.
+            let earlier = self.oldest_pending(world).filter(|oldest| oldest.start < start && raised.is_about_outage());
+            raised.outage_cause = earlier.cloned().or(fault);
+            self.actions.push(as_cause(raised));
         }
+    }
+
+    /// Returns the earliest action from which an outage is timed that can end without another command.
+    fn oldest_pending(&self, world: &dyn World) -> Option<&OutageCause> {
+        // A leader's return does not stop the election that its absence began.
+        let is_vacant = |outage: &Outage| outage.returned_until.is_none() || !world.has_shards();
+        let pending = self.outages().filter(|outage| is_vacant(outage) && !outage.is_blocked);
+        let command = pending.filter_map(|outage| Some(outage.cause?.command)).min()?;
+        self.actions.iter().find(|earlier| earlier.command as usize == command)
     }
 
     /// Returns the index of the latest leave, if it is a holder's own or a holder now lacks voters. A leader that steps
@@ -189,7 +217,7 @@ impl Outages {
     /// Returns the earlier fault that the cluster is still recovering from, unless `raised` takes its place. See
     /// [`ActionQuestion::outage_cause`](crate::engine::reports::questions::report::ActionQuestion::outage_cause).
     fn record_fault(&mut self, raised: &Raised) -> Option<OutageCause> {
-        let (action, command, start) = (raised.action, raised.acted - 1, micros(raised.start));
+        let (action, start) = (raised.action, micros(raised.start));
         // A cut adds to a partition, but any other change of the network replaces it.
         let replaces = |old: Action| is_about_network(action) && (action != Action::Cut || old == Action::Cut);
         self.fault.take_if(|fault| is_about_network(fault.action) && replaces(fault.action));
@@ -206,14 +234,17 @@ impl Outages {
         if !(is_fault && is_first && raised.is_about_outage()) {
             return self.fault.clone().filter(|_| raised.is_about_outage());
         }
-        let (subjects, series) = (raised.subjects.clone(), raised.series.commands.clone());
-        self.fault = Some(OutageCause { action, command: command as u32, subjects, start, series });
+        self.fault = Some(as_cause(raised));
         None
     }
 
     /// Returns the cause of a takeover by `node` in the latest activity, if a command led to it.
     pub fn cause_of_takeover(&self, node: NodeId) -> Option<Cause> {
         self.successors.iter().find(|(successor, _)| *successor == node)?.1
+    }
+
+    fn outages(&self) -> impl Iterator<Item = &Outage> {
+        self.seats.values().filter_map(|seat| seat.outage.as_ref())
     }
 
     /// Returns the last holder and the cause of each outage that is going on.
@@ -248,7 +279,17 @@ impl Outages {
 
     /// Returns roughly how many bytes a copy takes.
     pub fn size(&self) -> usize {
-        self.seats.len() * size_of::<(SeatId, Seat)>()
+        self.seats.len() * size_of::<(SeatId, Seat)>() + self.actions.len() * size_of::<OutageCause>()
+    }
+}
+
+fn as_cause(raised: &Raised) -> OutageCause {
+    OutageCause {
+        action: raised.action,
+        command: raised.acted as u32 - 1,
+        subjects: raised.subjects.clone(),
+        start: micros(raised.start),
+        series: raised.series.commands.clone(),
     }
 }
 

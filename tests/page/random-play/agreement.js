@@ -1,0 +1,125 @@
+// Finds the disagreements between the story, the questions and the stopwatch. Each check yields a sentence for each.
+import { timedFrom } from '../../../www/engine/questions.js';
+
+/** @import { ActionQuestion, StoryCount, StoryLine } from '../../../www/engine/generated.js' */
+/** @import { Moment } from './overlaps.js' */
+
+/** @param {StoryLine} [line] */
+const countOf = (line) => (line?.result?.type === 'count' ? line.result : null);
+/** @param {StoryLine} line */
+const takeoversOf = (line) => countOf(line)?.takeovers ?? line.event.takeovers ?? [];
+const includes = ({ ranges }, node) => ranges.some(([first, last]) => first <= node && node <= last);
+
+/**
+ * Returns the line that reports the same thing as a question, if there is one.
+ * @param {StoryLine[]} lines
+ * @param {ActionQuestion} question
+ */
+function lineOf(lines, question) {
+  const line = lines.find(({ event }) => event.type === 'action' && event.question === question.id);
+  const action = line?.event.action;
+  // A request's line has the client's result, and a write's line leaves out the writes that it is merged with.
+  const isWrite = ['inject', 'remove', 'write', 'read'].includes(action);
+  if (isWrite && (question.store || question.merge?.count > 1)) return undefined;
+  // During another outage, the line of a manual failover times the promotion, and its question the whole outage.
+  if (action === 'failover' && question.outage_cause) return undefined;
+  return line;
+}
+
+/**
+ * @param {StoryCount} count
+ * @param {ActionQuestion} question
+ * @param {boolean} hasSameNodes Whether no node can have stopped by itself since the line counted them.
+ */
+function* compareCount(count, question, hasSameNodes) {
+  if (count.ending !== question.state) yield `the line is ${count.ending}, but its question is ${question.state}`;
+  else if (count.ending === 'answered' && count.at !== question.end) yield 'the line and the stopwatch end apart';
+  else if (count.outcome !== question.outcome) yield 'the line and its question have different outcomes';
+  else if (hasSameNodes && (count.yes !== question.yes || count.total !== question.total)) {
+    yield 'the line and its question have different counts';
+  }
+}
+
+/** @param {Moment} moment */
+function* compareLines({ lines, questions }) {
+  const hasLeave = lines.some(({ event }) => event.action === 'leave');
+  for (const [index, asked] of questions.entries()) {
+    const question = asked.rumor ?? asked;
+    const line = lineOf(lines, asked);
+    if (line?.is_open && question.state !== 'open') yield `the line is open, but its question is ${question.state}`;
+    const count = countOf(line);
+    // A later action fixes the line's result, while the question goes on.
+    if (!count || count.ending === 'interrupted' || (line.is_final && index > 0)) continue;
+    if (count.yes > 0 && question.unwatched.some((node) => includes(count.subjects, node))) {
+      yield 'the line counts a node that nobody watches as detected';
+    }
+    // The line keeps the first answer. The question tells what has become of it.
+    if (question.relapses.length > 0 || count.outcome === 'timed-out') continue;
+    yield* compareCount(count, question, count.ending === 'stuck' || !hasLeave);
+  }
+}
+
+/** @param {Moment} moment */
+function* compareStopwatch({ lines, questions: [question] }) {
+  if (question?.kind !== 'service' && question?.kind !== 'leader') return;
+  const timed = lines.flatMap(takeoversOf).filter(({ at }) => question.start < at && at <= (question.end ?? Infinity));
+  if (timed.some(({ since }) => since !== null && since < timedFrom(question))) {
+    yield 'the stopwatch starts later than a takeover';
+  }
+}
+
+/**
+ * A takeover gets a line of its own if the line of its cause has ended, and that must then say how far things got.
+ * @param {Moment} moment
+ */
+function* findDroppedTakeovers({ lines, commandTimes }) {
+  for (const { since } of lines.flatMap(({ event }) => event.takeovers ?? [])) {
+    const cause = lines.find(({ event }) => event.commands?.some((index) => commandTimes[index] === since));
+    if (cause?.is_final && !cause.result) yield 'the action that caused a takeover has no result';
+  }
+}
+
+/** @param {Moment} moment */
+function* findUntoldObstacles({ lines, questions }) {
+  const [latest] = questions;
+  // Until something is written, a fault has no result to tell. A request's line has the client's result.
+  if (!latest || latest.reason === 'no-update' || latest.outcome === 'timed-out' || latest.store) return;
+  const stuck = lines.map(countOf).filter((count) => count?.ending === 'stuck');
+  if (latest.state === 'stuck' && latest.id >= 0 && stuck.length === 0) yield 'the question is stuck, but no line is';
+  const isLoss = ({ reason }) => reason === 'update-lost';
+  if (latest.action === 'heal' && questions.some(isLoss) && !stuck.some(isLoss)) {
+    yield 'after a heal, no line says that the update is lost';
+  }
+}
+
+/**
+ * @param {Moment} before
+ * @param {Moment} after
+ */
+function* findErasures(before, after) {
+  for (const [index, line] of before.lines.entries()) {
+    if (!line.result) continue;
+    const count = countOf(line);
+    const next = after.lines[index];
+    const givesWayToResult = count?.ending === 'stuck' && next.is_open;
+    if (!next.result && !givesWayToResult) yield 'an action erased a result';
+    else if (count?.ending === 'answered' && countOf(next)?.at !== count.at) yield 'an action changed an answer';
+  }
+}
+
+const CHECKS = [compareLines, compareStopwatch, findDroppedTakeovers, findUntoldObstacles];
+
+/**
+ * Yields each disagreement in a run, with the moment at which it is shown.
+ * @param {Moment[]} moments
+ */
+export function* disagreements(moments) {
+  for (const [index, moment] of moments.entries()) {
+    const kinds = CHECKS.flatMap((check) => [...check(moment)]);
+    const previous = moments[index - 1];
+    if (previous && previous.commandTimes.length < moment.commandTimes.length) {
+      kinds.push(...findErasures(previous, moment));
+    }
+    yield* kinds.map((kind) => ({ kind, moment }));
+  }
+}
