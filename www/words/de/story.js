@@ -160,6 +160,7 @@ export const storyLines = {
   stuck: (state) => `stockt, ${state}`,
   caughtUp: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} aufgeholt`,
   stillDown: (nodes) => `${named(nodes)} ${by(nodes.size, 'ist', 'sind')} noch aus`,
+  unwatched: (nodes) => `kein laufender Knoten überwacht ${named(nodes)}`,
   obstacles: {
     'no-live-nodes': 'kein Knoten läuft',
     'update-lost': 'kein laufender Knoten hat es',

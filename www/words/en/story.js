@@ -180,6 +180,7 @@ export const storyLines = {
   stuck: (/** @type {string} */ state) => `stuck, ${state}`,
   caughtUp: (/** @type {Nodes} */ nodes) => `${named(nodes)} caught up`,
   stillDown: (/** @type {Nodes} */ nodes) => `${named(nodes)} ${by(nodes.size, 'is', 'are')} still down`,
+  unwatched: (/** @type {Nodes} */ nodes) => `no live node watches ${named(nodes)}`,
   /** By the gap, the reason, or the action that would help. Other obstacles are evident from the lines above. */
   obstacles: /** @type {Record<string, string>} */ ({
     'no-live-nodes': 'no live nodes',

@@ -174,6 +174,7 @@ export const storyLines = {
   stuck: (state) => `sin avance, ${state}`,
   caughtUp: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'puso', 'pusieron')} al día`,
   stillDown: (nodes) => `${withArticle(nodes)} ${by(nodes.size, 'sigue apagado', 'siguen apagados')}`,
+  unwatched: (nodes) => `ningún nodo vivo vigila ${withArticle(nodes)}`,
   obstacles: {
     'no-live-nodes': 'no hay nodos vivos',
     'update-lost': 'ningún nodo vivo la tiene',
