@@ -300,10 +300,17 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.injected_text.removals.contains(&update)
     }
 
+    /// Returns whether only `remove` wrote an update. A node that lost its disk can reuse the version for a value.
+    fn is_only_removal(&self, update: Update) -> bool {
+        let count = |updates: &[Update]| updates.iter().filter(|other| **other == update).count();
+        self.is_removal(update) && count(self.tally.order()) <= count(&self.injected_text.removals)
+    }
+
     /// Returns what a removal deleted, such as `“pear”`. Returns `None` for any other update, and for a decrement.
     pub(crate) fn deleted_by(&self, removal: Update) -> Option<String> {
         const MAX_NAMED: usize = 3;
-        let writes = self.injected_text.deleted.get(&removal).filter(|_| !self.is_counter())?;
+        let writes =
+            self.injected_text.deleted.get(&removal).filter(|_| !self.is_counter() && self.is_only_removal(removal))?;
         // Several writes can add the same element to a set.
         let names = BTreeSet::from_iter(writes.iter().map(|write| self.name(*write)));
         Some(match names.len() {
@@ -326,7 +333,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             return Some(if self.is_removal(update) { "-1" } else { "+1" }.into());
         }
         let given = self.word(update).map(String::from).or_else(|| self.protocol.reporter().update_name(update));
-        let given = given.or_else(|| self.is_removal(update).then(|| "removal".into()));
+        let given = given.or_else(|| self.is_only_removal(update).then(|| "removal".into()));
         given.or_else(|| update.letter_among(self.tally.order(), &self.pending_writes()))
     }
 

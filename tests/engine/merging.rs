@@ -173,6 +173,8 @@ fn the_log_shows_a_removal_as_a_removal() {
     assert!(text.contains("Node 2 removed nothing") && text.contains("Node 2 removed “fig”, “pear”"), "{text}");
     // A removal that finds nothing to delete takes no version, so the next write is no removal.
     assert!(log("tombstones", &["0s remove 2", "1s inject 2"]).contains("Node 2 wrote “A”"));
+    let reused = log("or-set", &["0s remove 2", "0s kill 2", "1s restart 2 empty", "1s inject 2 fig"]);
+    assert!(reused.contains("Node 2 wrote “fig”"), "{reused}");
     assert!(log("counter", &["0s remove 2"]).contains("Node 2 wrote “-1”"));
 }
 

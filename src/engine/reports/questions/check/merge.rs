@@ -40,7 +40,7 @@ pub(crate) fn tracked(world: &dyn World, action: Action, latest: Vec<Update>) ->
     if tracks_winner(world, action)
         && let Some(winner) = winner(world, &updates)
     {
-        // If the latest write is on no live node, and the surviving winner has nowhere left to go, the loss is the result.
+        // If no live node has the latest write, and the surviving winner has reached everyone, the loss is the result.
         let is_loss = !can_spread(last) && !is_incomplete(world, winner);
         return if is_loss { latest } else { vec![winner] };
     }

@@ -164,8 +164,8 @@ impl Watch {
         }
     }
 
-    /// Returns whether a new command waits for the same condition as the watched action. `commands` are those of the new
-    /// command's line, which may have been merged with earlier ones.
+    /// Returns whether a new command waits for the same condition as the watched action. `commands` are those of the
+    /// new command's line, which may have been merged with earlier ones.
     pub fn is_asked_again(&self, scene: &Scene<'_>, acted: &Acted<'_>, commands: Range<usize>) -> bool {
         let Some(new) = acted.raised() else { return false };
         match (&new.topic, &scene.question(self).raised.topic) {
