@@ -107,6 +107,12 @@ function* findErasures(before, after) {
   }
 }
 
+/**
+ * Returns how many questions have a line with a count, and so are compared with it.
+ * @param {Moment} moment
+ */
+export const comparedIn = ({ lines, questions }) => questions.filter((asked) => countOf(lineOf(lines, asked))).length;
+
 const CHECKS = [compareLines, compareStopwatch, findDroppedTakeovers, findUntoldObstacles];
 
 /**

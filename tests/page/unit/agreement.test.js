@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadEngine } from '../lessons/engine.js';
-import { disagreements } from '../random-play/agreement.js';
+import { comparedIn, disagreements } from '../random-play/agreement.js';
 import { momentsOf, randomScenario } from '../random-play/overlaps.js';
 import { EXHAUSTIVE } from '../sampling.js';
 
@@ -49,7 +49,7 @@ for (const system of SYSTEMS) {
       const scenario = randomScenario(glue, system, seed);
       const moments = momentsOf(glue, scenario);
       problems.push(...problemsOf(scenario, moments));
-      results += moments.at(-1).lines.filter(({ result }) => result).length;
+      results += Math.max(...moments.map(comparedIn));
     }
     assert.deepEqual(problems, []);
     assert.ok(results >= SEEDS / 2, `only ${results} results were compared`);
