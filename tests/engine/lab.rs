@@ -383,8 +383,12 @@ fn list_shows_every_protocol_and_setting_with_range_and_source() {
     let listed = text(&output);
     for entry in registry::REGISTRY {
         assert!(listed.contains(entry.info.label));
+        let zeros = gossip_workshop::catalog::ProtocolDetails::from(entry).zeros;
         for knob in entry.knobs() {
-            let shown = [format!("{}={}", knob.name, knob.default), knob.kind.to_string(), knob.source.to_string()];
+            // A default of zero is listed as the value that it stands for.
+            let zero = zeros.iter().find(|zero| zero.setting == knob.name && zero.zero == knob.default);
+            let default = zero.and_then(|zero| zero.value.as_deref()).unwrap_or(knob.default);
+            let shown = [format!("{}={default}", knob.name), knob.kind.to_string(), knob.source.to_string()];
             assert!(shown.iter().all(|part| listed.contains(part.as_str())), "{}", knob.name);
         }
     }
