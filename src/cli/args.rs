@@ -112,7 +112,7 @@ pub enum Task {
     /// Runs every combination of the given values with many seeds, and prints statistics
     #[command(after_help = SWEEP_EXAMPLES)]
     Sweep(Sweep),
-    /// Measures what a change of one setting gains and costs, and tests whether that is chance
+    /// Measures the gain and the cost of changing one setting, and tests whether each is due to chance
     #[command(after_help = what_if::EXAMPLES)]
     WhatIf(WhatIf),
     /// Searches for a short scenario that breaks a promise; exit status 1 if it finds one
@@ -217,7 +217,7 @@ pub struct List {
     /// A protocol, or one of: protocols, commands, settings, topologies, metrics
     #[arg(value_name = "PROTOCOL|TOPIC")]
     pub subject: Option<String>,
-    /// Lists everything at a terminal too, as for a pipe. With a protocol, includes the common commands
+    /// Lists everything instead of an overview [default for a pipe]. With a protocol, adds the common commands
     #[arg(long)]
     pub full: bool,
     /// Prints JSON
@@ -261,7 +261,7 @@ pub struct Sweep {
     /// Runs only this shard, such as 3/100, and prints nothing. Combine the shards with `summarize`
     #[arg(long, value_name = "I/N", requires = "each", value_parser = Shard::parse)]
     pub shard: Option<Shard>,
-    /// Times the answer to the last action, such as a heal, as `run` does, instead of printing metrics
+    /// Reports how long the last action, such as a heal, takes to complete, instead of the metrics
     ///
     /// With --each, FILE gets one answer per run when the sweep is complete. `summarize` does not read that file.
     #[arg(long, conflicts_with_all = ["shard", "cores", "full", "brief"])]

@@ -24,9 +24,10 @@ use std::thread;
 
 #[derive(Args)]
 pub struct MeasureArgs {
-    /// Takes these of What if's measures, such as spread-time,missed, as the page's Lab does. Adds no inject
+    /// Reports the measures that the page's Lab plots, such as spread-time,missed, instead of the metrics
     ///
-    /// Commands are written for the scenario's size, or else for the first size of --nodes, and are adapted to the others.
+    /// No update is injected unless you schedule one. Write commands for the scenario's size, or else for the first
+    /// size of --nodes; they are adapted to the other sizes.
     #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = parse_measure)]
     #[arg(conflicts_with_all = ["answers", "until", "cap", "each", "shard", "brief"])]
     pub measure: Vec<Measure>,

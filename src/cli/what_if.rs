@@ -22,8 +22,8 @@ use serde::Serialize;
 use std::io::Write;
 
 pub const EXAMPLES: &str = "\
-If the scenario has nothing to measure, the experiment that the setting exists for is added, as on the page.
-Node 1 does not write an update otherwise. Less is better in every measure.
+Commands keep the times that you give them. If they leave nothing to measure, the setting's own experiment is added.
+Unlike `run`, this command injects no update by default. Less is better in every measure.
 
 Examples:
   gossip-lab what-if --nodes 20 --change fanout=4
@@ -44,7 +44,7 @@ pub struct WhatIf {
     /// the test is undecided, and fewer if the runs are costly]
     #[arg(long, value_name = "R", value_parser = value_parser!(u32).range(1..=100_000))]
     runs: Option<u32>,
-    /// Runs the experiment that the setting exists for, in place of the scenario's commands
+    /// Runs the setting's own experiment instead of the scenario's commands
     #[arg(long)]
     suggested: bool,
     /// Prints JSON, with the results of every run
