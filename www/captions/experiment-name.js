@@ -1,5 +1,5 @@
 /** Names what What if or the Lab measures in one line, such as “One update, with node 3 down”. */
-import { readAct } from '../engine/acts.js';
+import { numberedNodes, readAct } from '../engine/acts.js';
 import { words } from '../words/words.js';
 
 /** More nodes than this are counted, not listed. */
@@ -13,14 +13,14 @@ const LINK_FAULTS = { partition: 'partition', isolate: 'partition', cut: 'cut', 
  * @returns {{ listed: number[], size: number }}
  */
 function nodesIn(acts) {
-  const ranges = acts.flatMap(({ text }) => text.split(' ')[1].split(',')).map((range) => range.split('-').map(Number));
-  const all = ranges.flatMap(([first, last = first]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+  const ends = acts.flatMap(({ text }) => text.split(' ')[1].split(',')).map((range) => range.split('-').map(Number));
+  const all = numberedNodes({ kind: 'numbers', ranges: ends.map(([first, last = first]) => [first, last]) });
   return { listed: all.length > MAX_LISTED_NODES ? [] : all.sort((a, b) => a - b), size: all.length };
 }
 
 /**
  * @param {string[]} commands Those of a situation (session/situation.js), with their times.
- * @param {string} [added] The name of what the engine does after them, if it adds an experiment.
+ * @param {string} [added] The name of what the engine does after them, if that is more than a plain update.
  */
 export function experimentName(commands, added = '') {
   const say = words.whatIf.experiment;
@@ -40,5 +40,7 @@ export function experimentName(commands, added = '') {
     withVerb('delay', 'slow').length > 0 && form.delays,
     withVerb('clock', 'drift').length > 0 && form.clocks,
   ].filter((fault) => fault !== false);
-  return faults.length > 0 ? say.sentence(action || '', faults) : action || say.untouched;
+  if (faults.length > 0) return say.sentence(action || '', faults);
+  // The class may have just watched a fault and its repair, and must not think that those are measured.
+  return added || (action ? say.inFreshCluster(action) : say.untouched);
 }

@@ -94,7 +94,7 @@ test('“This run” measures the cluster as it stands, whatever the pauses, and
   assert.match(withFault.experiment, /\. One update, with node 3 down\./);
   assert.match(withFault.headline, /^Reaching every node takes/);
   const { experiment, medians } = await answer(await after(5, 41));
-  assert.match(experiment, /anti-entropy on\. One update\.$/);
+  assert.match(experiment, /anti-entropy on\. One update, in a fresh cluster\.$/);
   // log2 n + ln n + 1.18 is 4.6 at 4 nodes, and 12.4 at 100.
   assert.ok(medians[0] <= 5 && Math.abs(medians.at(-1) - 12.4) < 1, `${medians}`);
 });

@@ -30,11 +30,11 @@ const RUMOR = 'protocol rumor; nodes 6';
 const SWIM = 'protocol swim; nodes 6';
 const HISTORIES = [
   [RUMOR, [], [], 'A new cluster, without faults'],
-  [RUMOR, ['inject 1 pizza', 'inject 2 sushi'], ['3s inject 2 sushi'], 'One update'],
+  [RUMOR, ['inject 1 pizza', 'inject 2 sushi'], ['3s inject 2 sushi'], 'One update, in a fresh cluster'],
   [RUMOR, ['inject 1 pizza', 'kill 3'], ['30s kill 3'], 'A crash of node 3'],
   [RUMOR, ['inject 1', 'kill 3', 'inject 2'], ['30s kill 3', '33s inject 2'], 'One update, with node 3 down'],
   [RUMOR, ['inject 1', 'kill 3', 'inject 2', 'restart 3', 'anti-entropy on'], [], 'A new cluster, without faults'],
-  [RUMOR, ['inject 1 A + inject 6 B'], ['3s inject 1 A', '3s inject 6 B'], '2 updates at once'],
+  [RUMOR, ['inject 1 A + inject 6 B'], ['3s inject 1 A', '3s inject 6 B'], '2 updates at once, in a fresh cluster'],
   [RUMOR, ['kill 2-4', 'restart 3'], ['30s kill 2,4'], 'Crashes of nodes 2 and 4'],
   [RUMOR, ['kill 2', 'restart 2', 'kill 5', 'kill 2'], ['30s kill 5', '60s kill 2'], 'Crashes of nodes 2 and 5'],
   [RUMOR, ['kill 2-5', 'inject 1'], ['30s kill 2-5', '33s inject 1'], 'One update, with 4 nodes down'],
@@ -50,7 +50,7 @@ const HISTORIES = [
   [SWIM, ['cut 1 | 2', 'heal 1 | 2'], [], 'A new cluster, without faults'],
   [SWIM, ['freeze 2-3', 'thaw 2', 'kill 5'], ['30s freeze 3', '60s kill 5'], 'A crash of node 5 and a pause of node 3'],
   [SWIM, ['kill 2', 'restart 2', 'leave 2'], [], 'A new cluster, without faults'],
-  [SWIM, ['rolling 2-6 1 60s 50s'], ['3s rolling 2-6 1 60s 50s'], 'A rolling restart'],
+  [SWIM, ['rolling 2-6 1 60s 50s'], ['3s rolling 2-6 1 60s 50s'], 'A rolling restart, in a fresh cluster'],
 ];
 
 test('a fault that is in force and the last update stay, and all else goes', () => {

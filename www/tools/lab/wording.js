@@ -220,7 +220,7 @@ function commandsText({ question: { setup, added, situation }, scope, points }) 
   // The catalog's metrics add an update to a run that has none.
   const implied = scope || acts.some(({ verb }) => verb === 'inject') ? '' : say.impliedUpdate;
   if (situation) {
-    const name = experimentName(situation, actionName(added, acts));
+    const name = experimentName(added === 'inject' ? [...situation, ONE_UPDATE] : situation, actionName(added, acts));
     return [`${name}.`, isAdapted && situation.length > 0 ? say.scaled(words.nodes(Number(nodes))) : '', implied];
   }
   const listed = acts
@@ -233,15 +233,14 @@ function commandsText({ question: { setup, added, situation }, scope, points }) 
 }
 
 /**
- * Returns the name of the action that the engine has added to a situation, or '' if it has added none.
+ * Returns the name of the action that the engine has added to a situation, or '' if that is none or a plain update.
  * @param {string | undefined} added
  * @param {{ verb: string }[]} acts All commands of the run.
  */
 function actionName(added, acts) {
   const countOf = (/** @type {string} */ wanted) => acts.filter(({ verb }) => verb === wanted).length;
   if (added === 'requests') return words.lab.did.requests(countOf('put'), countOf('get'));
-  if (added === 'crash') return words.lab.did.randomCrash;
-  return added === 'inject' ? words.whatIf.experiment.updates(1) : '';
+  return added === 'crash' ? words.lab.did.randomCrash : '';
 }
 
 /**

@@ -86,10 +86,6 @@ export function experimentText(app, { offer, isSituation }) {
   const own = commands.slice(0, commands.length - (offer?.commands.length ?? 0));
   const isPlainUpdate = offer?.schedule === 'update' && offer.settings.length === 0;
   const added = isPlainUpdate ? say.updates(1) : offer ? offerText(app, offer) : '';
-  if (isSituation || own.length === 0) {
-    const name = experimentName(own, added);
-    // The class may have just watched a fault and its repair, and must not think that those are measured.
-    return name === say.updates(1) ? say.inFreshCluster(name) : name;
-  }
+  if (isSituation || own.length === 0) return isPlainUpdate ? experimentName(commands) : experimentName(own, added);
   return added ? `${say.asWritten}. ${added}` : say.asWritten;
 }
