@@ -61,7 +61,10 @@ export function situationOf(run) {
   const { setup, protocol, history, shown } = run;
   if (keepsTimes(run)) return { ...setup, commands: history.commands, branches: [] };
   const acts = run.acts.filter(({ at }) => at <= shown.now);
-  const remaining = new Map([...nodeFaults(acts, shown), ...networkFaults(acts), ...lastActions(acts)]);
+  const links = linkFaults(acts, shown.nodes);
+  const joins = repeatedJoins(run, acts, links);
+  const kept = [...links, ...joins, ...acts.filter(({ verb }) => CONDITIONS.includes(verb))].map(unchanged);
+  const remaining = new Map([...nodeFaults(acts, shown), ...kept, ...lastActions(acts)]);
   const commands = [];
   let time = 0;
   let previousAt = -1;
@@ -70,7 +73,7 @@ export function situationOf(run) {
     previousAt = act.at;
     commands.push(timed(time, /** @type {string} */ (remaining.get(act))));
   }
-  const choices = { ...settingsAt(acts), nodes: currentSize(run) };
+  const choices = { ...settingsAt(acts), nodes: joins.length > 0 ? String(setup.nodes) : currentSize(run) };
   return { ...changeSetup(setup, choices, protocol.knobs), commands, branches: [] };
 }
 
@@ -149,10 +152,24 @@ function nodeFaults(acts, frame) {
 const selectionOf = ({ command }) => (command && 'nodes' in command ? command.nodes : { kind: 'all' });
 
 /**
- * Returns the commands about links since the last Heal, without cuts that were restored, and all lasting conditions.
+ * Returns the commands that have added nodes, unless the cluster can simply start with those nodes. It cannot if its
+ * graph is a custom one, or if a node has joined during a fault of the links, and so is on its contact's side.
+ * @param {PlayedRun} run
  * @param {Act[]} acts
+ * @param {Act[]} links The faults of the links that are in force.
  */
-function networkFaults(acts) {
+function repeatedJoins(run, acts, links) {
+  const joins = acts.filter(({ verb }) => verb === 'add-node');
+  const followsFault = links.length > 0 && joins.some((join) => acts.indexOf(join) > acts.indexOf(links[0]));
+  return followsFault || Number(currentSize(run)) < run.shown.nodes ? joins : [];
+}
+
+/**
+ * Returns the commands about links since the last Heal, without those that were restored.
+ * @param {Act[]} acts
+ * @param {number} size Of the cluster.
+ */
+function linkFaults(acts, size) {
   /** @type {Act[]} */
   let links = [];
   for (const act of acts) {
@@ -163,20 +180,26 @@ function networkFaults(acts) {
       links.push(act);
       continue;
     }
-    const others = links.filter((earlier) => !isUndoneBy(earlier, act));
+    const others = links.filter((earlier) => !isUndoneBy(earlier, act, size));
     // Restoring only a part of a larger cut has to be repeated with it.
     links = others.length < links.length || others.length === 0 ? others : [...others, act];
   }
-  return [...links, ...acts.filter(({ verb }) => CONDITIONS.includes(verb))].map(unchanged);
+  return links;
 }
 
 /**
  * Returns whether a command restores all links that an earlier one has blocked.
  * @param {Act} earlier
  * @param {Act} act
+ * @param {number} size Of the cluster.
  */
-function isUndoneBy({ command: cut }, { command: restore }) {
-  if (restore?.kind !== 'restore' || (cut?.kind !== 'cut' && cut?.kind !== 'block-udp')) return false;
+function isUndoneBy({ command: cut }, { command: restore }, size) {
+  if (restore?.kind !== 'restore') return false;
+  if (cut?.kind === 'isolate') {
+    const named = new Set([restore.from, restore.to].flatMap(numberedNodes));
+    return !restore.one_way && named.size === size && JSON.stringify(cut.nodes) === JSON.stringify(restore.from);
+  }
+  if (cut?.kind !== 'cut' && cut?.kind !== 'block-udp') return false;
   const blocked = JSON.stringify([cut.from, cut.to]);
   const isSameWay = blocked === JSON.stringify([restore.from, restore.to]);
   if (restore.one_way) return isSameWay && cut.one_way;

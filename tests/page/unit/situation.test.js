@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { experimentName } from '../../../www/captions/experiment-name.js';
 import { actsOf } from '../../../www/engine/acts.js';
+import { NODE } from '../../../www/engine/frame.js';
 import { markAsFile, situationOf, spacedFor } from '../../../www/session/situation.js';
 import { glue } from '../views/render.js';
 
@@ -48,6 +49,8 @@ const HISTORIES = [
   [RUMOR, ['partition 1-3 | 4-6', 'inject 1', 'heal'], [], 'A new cluster, without faults'],
   [SWIM, ['cut 1 | 2', 'cut 3 | 4', 'heal 2 | 1'], ['30s cut 3 | 4'], 'A cut in the network'],
   [SWIM, ['cut 1 | 2', 'heal 1 | 2'], [], 'A new cluster, without faults'],
+  [SWIM, ['cut 1 | 2', 'isolate 3', 'heal 3 | 1-2,4-6'], ['30s cut 1 | 2'], 'A cut in the network'],
+  [SWIM, ['isolate 3', 'heal 3 | 1-2'], ['30s isolate 3', '60s heal 3 | 1-2'], 'A partition'],
   [SWIM, ['freeze 2-3', 'thaw 2', 'kill 5'], ['30s freeze 3', '60s kill 5'], 'A crash of node 5 and a pause of node 3'],
   [SWIM, ['kill 2', 'restart 2', 'leave 2'], [], 'A new cluster, without faults'],
   [SWIM, ['rolling 2-6 1 60s 50s'], ['3s rolling 2-6 1 60s 50s'], 'A rolling restart, in a fresh cluster'],
@@ -78,6 +81,21 @@ test('a random kill is repeated on the node that it hit', () => {
 test('settings, the anti-entropy switch and added nodes become part of the setup', () => {
   const { knobs, nodes, commands } = after(RUMOR, ['set loss 30%', 'anti-entropy on', 'add-node', 'kill 7']);
   assert.deepEqual([knobs.loss, knobs['anti-entropy'], nodes, commands], ['30%', 'on', '7', ['30s kill 7']]);
+});
+
+test('a node that was added during a partition or to a custom graph has the links that it has on stage', () => {
+  for (const [cluster, steps, informed] of [
+    ['nodes 4', ['partition 1-2 | 3-4', 'add-node via 1', 'inject 5'], [1, 2, 5]],
+    ['nodes 3; topology lists 1:2 2:3', ['add-node via 3', 'kill 2', 'inject 4'], [3, 4]],
+  ]) {
+    const situation = after(`protocol rumor; ${cluster}`, steps);
+    assert.deepEqual(glue.check(situation), []);
+    const { state } = played(situation, 120).shown;
+    assert.deepEqual(
+      Array.from(state.keys(), (i) => i + 1).filter((node) => state[node - 1] & NODE.KNOWS),
+      informed,
+    );
+  }
 });
 
 test('after a rewind, later commands do not count', () => {
