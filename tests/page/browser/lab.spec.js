@@ -1,5 +1,6 @@
 // The Lab: a sweep in workers beside the run on screen, which says what it measured, and refuses what is absurd.
 import { readFile } from 'node:fs/promises';
+import german from '../../../www/words/de.js';
 import words from '../../../www/words/en.js';
 import { download } from './downloads.js';
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
@@ -132,6 +133,17 @@ test('an edited question and its result outlast actions on the stage, but not th
   await expect(headline(page)).toContainText('Detecting the failure takes');
 });
 
+test('an edit that has not been run outlasts a change of language', async ({ page }) => {
+  await open(page, 'nodes 4');
+  await field(page, say.sizes[0]).fill('20, 40');
+  await button(page, words.notice.close).click();
+  await press(page, 'More');
+  await press(page, 'Deutsch');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+  await page.keyboard.press('q');
+  await expect(page.getByRole('dialog').getByLabel(german.lab.sizes[0], { exact: true })).toHaveValue('20, 40');
+});
+
 test('an unedited question follows the stage, and runs again only if it has changed', async ({ page }) => {
   await page.addInitScript(trackRequests);
   await open(page, 'nodes 4');
@@ -146,6 +158,9 @@ test('an unedited question follows the stage, and runs again only if it has chan
   await button(page, say.ready.run).click();
   await expect(field(page, say.actionsField[0])).toHaveValue(/^[^\n]*kill[^\n]*\n[^\n]*inject[^\n]*$/);
   const commands = await field(page, say.actionsField[0]).inputValue();
+  // The axis is no part of the question.
+  await lab(page).getByText(say.options).click();
+  await field(page, say.axis).selectOption('linear');
   await killAndReopen(page, 2);
   await expect(field(page, say.actionsField[0])).not.toHaveValue(commands);
   await expect(button(page, say.ready.run)).toHaveAttribute('aria-pressed', 'true');

@@ -91,8 +91,9 @@ export class Form {
       this.#showEnding();
       chooseMeasure(measure.value);
     });
-    this.element.addEventListener('input', () => {
-      this.isEdited = true;
+    this.element.addEventListener('input', ({ target }) => {
+      // The scale only changes how the result is drawn.
+      if (target !== axis) this.isEdited = true;
     });
     this.element.addEventListener('submit', (event) => {
       event.preventDefault();

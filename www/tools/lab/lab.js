@@ -99,7 +99,7 @@ export class Lab {
    */
   ownQuestionFor(stage) {
     const isKept = this.#form.isEdited && this.#stage !== null && isSame(systemOf(stage), systemOf(this.#stage));
-    return isKept ? this.#result?.question : undefined;
+    return isKept ? (this.#form.read() ?? this.#result?.question) : undefined;
   }
 
   /**

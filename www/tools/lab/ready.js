@@ -121,7 +121,7 @@ function lossPlanFor(measures) {
 }
 
 /**
- * Returns the cluster as it stands, at the stage's size and at every usual size that can take them.
+ * Returns the cluster as it stands, at the stage's size and at every usual size that can take its commands.
  * @param {Lease} worker
  * @param {Stage} stage
  * @returns {Promise<Question>}
