@@ -308,6 +308,16 @@ test('a link can lock a setting, or leave What if out @sampled', async ({ page }
   }
 });
 
+test('a link that forbids the setting’s experiment has its own commands measured', async ({ page }) => {
+  await openRun(page, `${RUMOR}\nat 1s kill 3`, '?only=whatIf');
+  await expect(status(page)).toContainText(words.status.down(1));
+  await page.keyboard.press(',');
+  await enterSetting(page, 'fanout', '3');
+  await showResults(page);
+  await expectResult(page, 'fanout 3', '1');
+  await expect(panel(page).locator('.experiment')).toHaveText(words.whatIf.experiment.asWritten);
+});
+
 test('a run that hides the cost offers the fault that shows it, and Undo returns to the user’s run', async ({
   page,
 }) => {

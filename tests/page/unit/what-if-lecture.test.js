@@ -122,6 +122,31 @@ test('an experiment that the user has asked for stays for later changes', async 
   }
 });
 
+test('an experiment that no longer fits the cluster gives way to the setting’s own', async () => {
+  await lecture(scenario('protocol redis; nodes 9; set replicas 2'), ['kill 1']);
+  await answer('replicas', '1');
+  await press('acceptOffer');
+  assert.ok(verbs().filter((verb) => verb === 'kill').length > 1);
+  await change('nodes', '3');
+  assert.deepEqual([textOf('.experiment'), verbs()], ['Crash a node', ['kill']]);
+});
+
+test('the workbench also goes on with a change that is still on its way', async () => {
+  for (const gap of [3, 10, 20, 40, 80, 160]) {
+    await lecture(OPENING, ['inject 1']);
+    await press('whatIf');
+    const changed = app.press('trySetting', 'loss', '30%');
+    for (let i = 0; i < gap; i += 1) await null;
+    await press('workbench');
+    await changed;
+    await press('workbench');
+    const { loss } = app.setup.knobs;
+    await press('whatIf');
+    await press('closeWhatIf');
+    assert.equal(app.setup.knobs.loss, loss, `${gap} microtasks later`);
+  }
+});
+
 test('while one setting is stepped, its baseline stays', async () => {
   await lecture(OPENING, ['inject 1']);
   const own = standing();

@@ -228,11 +228,11 @@ export function differenceText({ asked, comparison }) {
  * @param {Finding} finding
  */
 export function reasonText(finding) {
-  const { asked, comparison, before } = finding;
+  const { asked, comparison } = finding;
   if (!comparison) return '';
   const { verdict, reason } = comparison;
   if (comparison.after.kind !== 'value') return sentenceOf(comparison.after.reason);
-  if (comparison.before.kind === 'none' && before.length > 0) {
+  if (comparison.before.kind === 'none') {
     const why = sentenceOf(comparison.before.reason);
     return why && words.whatIf.previously(why);
   }
@@ -281,9 +281,7 @@ export function exceptionsText(finding) {
   const positive = comparison.after.value === 0 ? after.filter(({ value }) => value).length : 0;
   const sentences = [];
   if (isMixed(before) || isMixed(after)) {
-    sentences.push(
-      unfinished(unfinishedText(finding, 'after'), before.length > 0 ? unfinishedText(finding, 'before') : ''),
-    );
+    sentences.push(unfinished(unfinishedText(finding, 'after'), unfinishedText(finding, 'before')));
   }
   if (positive > 0) sentences.push(inRuns(aboveZero, positive, after.length));
   const gaps = after.flatMap((result, i) => [result, before[i]].find((one) => one?.kind === 'none') ?? []);
