@@ -4,7 +4,7 @@
  * `setup.changed` records which settings are the user's, so that a change survives a size or shape whose preset happens
  * to have the same value. A link, file or lesson has no such record: its changes are whatever differs from the preset.
  */
-import { settingsAt } from '../engine/acts.js';
+import { initialSetting, settingsAt } from '../engine/acts.js';
 import { isSameValue } from '../engine/amount.js';
 import { presetRulesOf } from '../engine/classroom.js';
 import { shapeOf } from '../engine/network.js';
@@ -64,13 +64,27 @@ const filtered = (values, keeps) => Object.fromEntries(Object.entries(values).fi
 const differs = (values, name, value) => !(name in values && isSameValue(values[name], value));
 
 /**
- * Returns the settings that commands have changed so far, and that a new run keeps: not the anti-entropy switch.
+ * Returns the settings that commands have changed so far, apart from the anti-entropy switch.
  * @param {Pick<import('./run.js').Run, 'acts' | 'clock'>} run
  * @returns {Values}
  */
 export function commandedSettings({ acts, clock }) {
   const { 'anti-entropy': _, ...kept } = settingsAt(acts, clock);
   return kept;
+}
+
+/**
+ * Returns the commanded settings that a new run keeps. One that a command still to be played sets back is a passing
+ * fault, such as the burst of loss in one of What if's experiments.
+ * @param {Pick<import('./run.js').Run, 'acts' | 'clock' | 'shown' | 'setup' | 'protocol'>} run
+ * @returns {Values}
+ */
+export function lastingSettings(run) {
+  const planned = settingsAt(run.acts.filter(({ at }) => at > run.shown.seen));
+  return filtered(
+    commandedSettings(run),
+    (name) => !(name in planned && isSameValue(planned[name], initialSetting(run, name))),
+  );
 }
 
 /**

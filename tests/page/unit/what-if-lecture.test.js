@@ -250,6 +250,17 @@ test('Keep this setting, acting, New run and the workbench go on with the change
   }
 });
 
+test('a new run keeps the changed setting, but not the experiment’s burst of loss', async () => {
+  for (const action of [['newRun'], ['startChosen', { nodes: 12 }]]) {
+    await lecture(scenario('protocol swim; nodes 6'), []);
+    await change('detector', 'suspicion');
+    await frame();
+    assert.match(textOf('#title .changes'), /packet loss 30%/);
+    await press(...action);
+    assert.deepEqual([app.setup.knobs.detector, app.setup.knobs.loss], ['suspicion', undefined], action[0]);
+  }
+});
+
 test('a setting that was kept is the baseline of the next question', async () => {
   await lecture(OPENING, ['inject 1']);
   await change('loss', '50%');

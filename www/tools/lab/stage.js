@@ -1,5 +1,5 @@
 /** What the Lab knows of the run on stage. */
-import { commandedSettings } from '../../session/setup.js';
+import { lastingSettings } from '../../session/setup.js';
 import { keepsTimes, situationOf } from '../../session/situation.js';
 
 /**
@@ -9,7 +9,7 @@ import { keepsTimes, situationOf } from '../../session/situation.js';
 export const stageOf = (run) => ({
   run: { ...run.setup, branches: [], commands: run.history.commands },
   protocol: run.protocol,
-  commanded: commandedSettings(run),
+  commanded: lastingSettings(run),
   situation: situationOf(run),
   keepsTimes: keepsTimes(run),
 });
