@@ -13,6 +13,7 @@ const LABELS = [
   { text: 'Title', selector: '#title button', at: [0, 0.8], offset: [-110, 34] },
   { text: 'Tools', selector: '[popovertarget=more]', at: [0.5, 0.8], offset: [-10, 40] },
   { text: 'Caption', selector: '#sentence', at: [0.7, 0.8], offset: [0, 36] },
+  { text: 'Stage', selector: '#stage', at: [0.115, 0.77], offset: [-80, 20] },
   { text: 'Has the update', selector: '[data-node="11"]', at: [0.1, 0.15], offset: [-85, -34] },
   { text: 'Does not have it', selector: '[data-node="2"]', at: [0.9, 0.15], offset: [85, -34] },
   { text: 'Dead', selector: '[data-node="3"]', at: [1, 0.5], offset: [56, 0] },
@@ -23,7 +24,7 @@ const LABELS = [
   { text: 'Bars', selector: '.round-bars [aria-current=true] i', at: [1.1, 0.5], offset: [60, 0] },
   { text: 'Story', selector: '.story [data-current]', at: [0.62, 0.5], offset: [70, 0] },
   { text: 'Playback', selector: '#deck [data-action=play]', at: [0.5, 0], offset: [0, -36] },
-  { text: 'Actions', selector: '#deck [data-action=antiEntropy]', at: [0.12, 0], offset: [-12, -36] },
+  { text: 'Actions', selector: '#deck [data-action=antiEntropy]', at: [0.4, 0], offset: [0, -36] },
 ];
 
 /** @param {import('@playwright/test').Page} page */
