@@ -37,6 +37,7 @@ export function experimentName(commands, added = '') {
     withVerb('freeze').length > 0 && form.freeze(nodesIn(withVerb('freeze'))),
     links.includes('partition') && form.partition,
     cuts > 0 && form.cut(cuts),
+    withVerb('add-node').length > 0 && say.joins(withVerb('add-node').length),
     withVerb('delay', 'slow').length > 0 && form.delays,
     withVerb('clock', 'drift').length > 0 && form.clocks,
   ].filter((fault) => fault !== false);

@@ -74,18 +74,22 @@ export function commandedSettings({ acts, clock }) {
 }
 
 /**
- * Returns the commanded settings that a new run keeps. One that a command still to be played sets back is a passing
- * fault, such as the burst of loss in one of What if's experiments.
- * @param {Pick<import('./run.js').Run, 'acts' | 'clock' | 'shown' | 'setup' | 'protocol'>} run
+ * Returns commanded settings without those that a command still to be played sets back. Such a setting is a passing
+ * fault, like the burst of loss in one of What if's experiments.
+ * @param {Values} commanded
+ * @param {Pick<import('./run.js').Run, 'acts' | 'shown' | 'setup' | 'protocol'>} run
  * @returns {Values}
  */
-export function lastingSettings(run) {
+export function withoutPassing(commanded, run) {
   const planned = settingsAt(run.acts.filter(({ at }) => at > run.shown.seen));
-  return filtered(
-    commandedSettings(run),
-    (name) => !(name in planned && isSameValue(planned[name], initialSetting(run, name))),
-  );
+  return filtered(commanded, (name) => !(name in planned && isSameValue(planned[name], initialSetting(run, name))));
 }
+
+/**
+ * Returns the commanded settings that a new run keeps.
+ * @param {import('./run.js').Run} run
+ */
+export const lastingSettings = (run) => withoutPassing(commandedSettings(run), run);
 
 /**
  * Returns the size with which a new run continues one that may have grown. A custom graph has no links for added nodes.

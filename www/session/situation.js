@@ -4,7 +4,8 @@
  */
 import { namesOf, numberedNodes, readAct, settingsAt } from '../engine/acts.js';
 import { isUp, NODE } from '../engine/frame.js';
-import { changeSetup, currentSize } from './setup.js';
+import { linkFaults } from './link-faults.js';
+import { changeSetup, currentSize, withoutPassing } from './setup.js';
 
 /** @import { Act } from '../engine/acts.js' */
 /** @import { SelectionView } from '../engine/generated.js' */
@@ -19,7 +20,6 @@ const FAULT_WAIT_US = 30e6;
 const FAULT_WAIT_PER_HORIZON = 1 / 4;
 
 const ACTIONS = ['inject', 'rolling'];
-const LINK_COMMANDS = ['partition', 'cut', 'isolate', 'block-udp', 'restore'];
 /** No command ends these; a later one only adds to or replaces an earlier one. */
 const CONDITIONS = ['delay', 'slow', 'clock', 'drift'];
 /**
@@ -73,7 +73,8 @@ export function situationOf(run) {
     previousAt = act.at;
     commands.push(timed(time, /** @type {string} */ (remaining.get(act))));
   }
-  const choices = { ...settingsAt(acts), nodes: joins.length > 0 ? String(setup.nodes) : currentSize(run) };
+  const nodes = joins.length > 0 ? String(setup.nodes) : currentSize(run);
+  const choices = { ...withoutPassing(settingsAt(acts), run), nodes };
   return { ...changeSetup(setup, choices, protocol.knobs), commands, branches: [] };
 }
 
@@ -162,46 +163,4 @@ function repeatedJoins(run, acts, links) {
   const joins = acts.filter(({ verb }) => verb === 'add-node');
   const followsFault = links.length > 0 && joins.some((join) => acts.indexOf(join) > acts.indexOf(links[0]));
   return followsFault || Number(currentSize(run)) < run.shown.nodes ? joins : [];
-}
-
-/**
- * Returns the commands about links since the last Heal, without those that were restored.
- * @param {Act[]} acts
- * @param {number} size Of the cluster.
- */
-function linkFaults(acts, size) {
-  /** @type {Act[]} */
-  let links = [];
-  for (const act of acts) {
-    const kind = act.command?.kind ?? '';
-    if (kind === 'heal') links = [];
-    if (!LINK_COMMANDS.includes(kind)) continue;
-    if (kind !== 'restore') {
-      links.push(act);
-      continue;
-    }
-    const others = links.filter((earlier) => !isUndoneBy(earlier, act, size));
-    // Restoring only a part of a larger cut has to be repeated with it.
-    links = others.length < links.length || others.length === 0 ? others : [...others, act];
-  }
-  return links;
-}
-
-/**
- * Returns whether a command restores all links that an earlier one has blocked.
- * @param {Act} earlier
- * @param {Act} act
- * @param {number} size Of the cluster.
- */
-function isUndoneBy({ command: cut }, { command: restore }, size) {
-  if (restore?.kind !== 'restore') return false;
-  if (cut?.kind === 'isolate') {
-    const named = new Set([restore.from, restore.to].flatMap(numberedNodes));
-    return !restore.one_way && named.size === size && JSON.stringify(cut.nodes) === JSON.stringify(restore.from);
-  }
-  if (cut?.kind !== 'cut' && cut?.kind !== 'block-udp') return false;
-  const blocked = JSON.stringify([cut.from, cut.to]);
-  const isSameWay = blocked === JSON.stringify([restore.from, restore.to]);
-  if (restore.one_way) return isSameWay && cut.one_way;
-  return isSameWay || blocked === JSON.stringify([restore.to, restore.from]);
 }

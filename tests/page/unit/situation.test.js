@@ -50,6 +50,14 @@ const HISTORIES = [
   [SWIM, ['cut 1 | 2', 'cut 3 | 4', 'heal 2 | 1'], ['30s cut 3 | 4'], 'A cut in the network'],
   [SWIM, ['cut 1 | 2', 'heal 1 | 2'], [], 'A new cluster, without faults'],
   [SWIM, ['cut 1 | 2', 'isolate 3', 'heal 3 | 1-2,4-6'], ['30s cut 1 | 2'], 'A cut in the network'],
+  [SWIM, ['cut 4 | 5', 'cut 3 | 2', 'isolate 3', 'heal 3 | 1-2,4-6'], ['30s cut 4 | 5'], 'A cut in the network'],
+  [SWIM, ['isolate 3', 'heal 3 | 1-2,4-6', 'add-node'], [], 'A new cluster, without faults'],
+  [
+    RUMOR,
+    ['partition 1-3 | 4-6', 'add-node via 1'],
+    ['30s partition 1-3 | 4-6', '60s add-node via 1'],
+    'A partition and one added node',
+  ],
   [SWIM, ['isolate 3', 'heal 3 | 1-2'], ['30s isolate 3', '60s heal 3 | 1-2'], 'A partition'],
   [SWIM, ['freeze 2-3', 'thaw 2', 'kill 5'], ['30s freeze 3', '60s kill 5'], 'A crash of node 5 and a pause of node 3'],
   [SWIM, ['kill 2', 'restart 2', 'leave 2'], [], 'A new cluster, without faults'],
@@ -95,6 +103,25 @@ test('a node that was added during a partition or to a custom graph has the link
       Array.from(state.keys(), (i) => i + 1).filter((node) => state[node - 1] & NODE.KNOWS),
       informed,
     );
+  }
+});
+
+test('after any cuts and repairs, a situation has the links of its run', () => {
+  const links = (setup, seconds) => {
+    const engine = new glue.Workshop(setup);
+    engine.advance(seconds * 1e6, Infinity);
+    const pairs = engine
+      .cuts()
+      .one_way.flatMap(([from, to]) => [...from].flatMap((a) => [...to].map((b) => `${a}>${b}`)));
+    engine.free();
+    return [...new Set(pairs)].sort();
+  };
+  const faults = ['isolate 1', 'isolate 2', 'cut 1 | 2', 'cut 1-2 > 3'];
+  const steps = [...faults, 'heal 1 | 2-4', 'heal 2 | 1,3-4', 'heal 2 | 1', 'heal 1 > 3', 'heal 3 | 1-2'];
+  for (const history of faults.flatMap((a) => steps.flatMap((b) => steps.map((c) => [a, b, c])))) {
+    const commands = history.map((text, i) => `at ${i + 1}s ${text}`);
+    const setup = glue.parse_scenario(['gossip 8; protocol mail; nodes 4', ...commands].join('; '));
+    assert.deepEqual(links(situationOf(played(setup, 4)), 100), links(setup, 4), history.join('; '));
   }
 });
 

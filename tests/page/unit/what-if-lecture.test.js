@@ -129,6 +129,8 @@ test('an experiment that no longer fits the cluster gives way to the setting’s
   assert.ok(verbs().filter((verb) => verb === 'kill').length > 1);
   await change('nodes', '3');
   assert.deepEqual([textOf('.experiment'), verbs()], ['Crash a node', ['kill']]);
+  await change('nodes', '20');
+  assert.ok(verbs().length > 1, 'the experiment returns where it fits');
 });
 
 test('the workbench also goes on with a change that is still on its way', async () => {
@@ -250,14 +252,21 @@ test('Keep this setting, acting, New run and the workbench go on with the change
   }
 });
 
-test('a new run keeps the changed setting, but not the experiment’s burst of loss', async () => {
-  for (const action of [['newRun'], ['startChosen', { nodes: 12 }]]) {
+test('a new run or the next question keeps the changed setting, but not the experiment’s burst of loss', async () => {
+  const ways = {
+    newRun: () => press('newRun'),
+    title: () => press('title').then(() => press('startChosen', { nodes: 12 })),
+    question: () => press('keepSetting').then(() => change('nodes', '8')),
+  };
+  for (const [way, goOn] of Object.entries(ways)) {
     await lecture(scenario('protocol swim; nodes 6'), []);
     await change('detector', 'suspicion');
     await frame();
     assert.match(textOf('#title .changes'), /packet loss 30%/);
-    await press(...action);
-    assert.deepEqual([app.setup.knobs.detector, app.setup.knobs.loss], ['suspicion', undefined], action[0]);
+    const replay = app.setup;
+    await goOn();
+    assert.notEqual(app.setup, replay, way);
+    assert.deepEqual([app.setup.knobs.detector, app.setup.knobs.loss], ['suspicion', undefined], way);
   }
 });
 

@@ -143,8 +143,6 @@ export class SettingPicker {
   async apply(name, value) {
     const field = this.fields.find((one) => one.name === name);
     const problem = field && isAdjustable(field) ? await this.#experiment.apply(field, value) : '';
-    // The workbench does not wait for a change before it takes What if's place.
-    if (!this.isOpen) this.#experiment.keep();
     if (this.#wanted.name !== name || this.#wanted.value !== value) return;
     this.#wanted = { name: problem ? name : '', value, problem: translated(problem) };
   }
