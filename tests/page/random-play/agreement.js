@@ -108,10 +108,13 @@ function* findErasures(before, after) {
 }
 
 /**
- * Returns how many questions have a line with a count, and so are compared with it.
- * @param {Moment} moment
+ * Returns how many of a run's questions have a line with a count at some moment, and so are compared with it.
+ * @param {Moment[]} moments
  */
-export const comparedIn = ({ lines, questions }) => questions.filter((asked) => countOf(lineOf(lines, asked))).length;
+export function comparedIn(moments) {
+  const compared = moments.flatMap(({ lines, questions }) => questions.filter((one) => countOf(lineOf(lines, one))));
+  return new Set(compared.map(({ id }) => id)).size;
+}
 
 const CHECKS = [compareLines, compareStopwatch, findDroppedTakeovers, findUntoldObstacles];
 

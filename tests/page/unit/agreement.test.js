@@ -23,6 +23,7 @@ const SYSTEMS = [
 /** Runs that once disagreed, and that few seeds produce. */
 const REGRESSIONS = [
   'protocol heartbeat; nodes 6; topology star; at 1s kill 1,5',
+  'protocol push-sum; nodes 6; seed 249; at 1s pause 4; at 4s kill 5; at 14s resume 4',
   'protocol redis; nodes 10; seed 1; at 1s pause 3; at 16s kill 2; at 25s kill 6',
   'protocol redis; nodes 6; seed 26; at 1s isolate 1; at 11s kill 2; at 24s restart 2',
   'protocol anti-entropy; set merge last-writer; nodes 6; at 1s partition 1-3 | 4-6; at 2s inject 1 pizza; ' +
@@ -49,7 +50,7 @@ for (const system of SYSTEMS) {
       const scenario = randomScenario(glue, system, seed);
       const moments = momentsOf(glue, scenario);
       problems.push(...problemsOf(scenario, moments));
-      results += Math.max(...moments.map(comparedIn));
+      results += comparedIn(moments);
     }
     assert.deepEqual(problems, []);
     assert.ok(results >= SEEDS / 2, `only ${results} results were compared`);

@@ -4,7 +4,7 @@ use super::check;
 use super::model::poll::{Outlook, Poll};
 use super::model::sides::Sides;
 use super::model::topic::Topic;
-use super::report::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting};
+use super::report::{ActionQuestion, QuestionAction, QuestionState, Waiting};
 use super::story::Story;
 use super::timeline::Timeline;
 use crate::engine::reports::world::World;
@@ -168,12 +168,8 @@ fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
     if is_waiting || question.state == QuestionState::Open {
         return Some(world.now() + world.interval());
     }
-    // A timeout that was already running at the time of the action can still fire and undo these kinds of convergence.
-    let can_relapse = matches!(
-        question.kind,
-        QuestionKind::Back | QuestionKind::Members | QuestionKind::Service | QuestionKind::Leader
-    );
-    Some(instant(question.aftermath_end)).filter(|end| can_relapse && question.end.is_some() && world.now() < *end)
+    let can_relapse = question.kind.can_relapse() && question.end.is_some();
+    Some(instant(question.aftermath_end)).filter(|end| can_relapse && world.now() < *end)
 }
 
 /// Returns whether the end condition `until`, or the default one, cannot be met without another command.

@@ -68,6 +68,12 @@ impl QuestionKind {
     pub(crate) fn is_about_write(self) -> bool {
         matches!(self, Self::Update | Self::Replicas)
     }
+
+    /// Returns whether an answer can still be undone without a command: by a timeout that was already running at the
+    /// time of the action or, for an average, by a share that was still on its way.
+    pub(crate) fn can_relapse(self) -> bool {
+        matches!(self, Self::Back | Self::Members | Self::Service | Self::Leader | Self::Average)
+    }
 }
 
 /// A write to a key.

@@ -8,7 +8,7 @@ use crate::engine::reports::questions::action::raised::{
 };
 use crate::engine::reports::questions::check::merge;
 use crate::engine::reports::questions::model::topic::Topic;
-use crate::engine::reports::questions::report::{QuestionAction as Action, QuestionKind as Kind};
+use crate::engine::reports::questions::report::QuestionAction as Action;
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Reason;
@@ -92,9 +92,7 @@ impl Watch {
         if answer.ending != StoryEnding::Answered {
             return None;
         }
-        // A timeout that was already running at the time of the latest action can still fire and undo these kinds of
-        // result.
-        let may_relapse = matches!(answer.kind, Kind::Back | Kind::Members | Kind::Service | Kind::Leader)
+        let may_relapse = answer.kind.can_relapse()
             && question.raised.acted == world.acted()
             && world.now() <= question.aftermath_end();
         if may_relapse {
