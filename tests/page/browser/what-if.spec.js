@@ -168,6 +168,31 @@ test('a remote keeps a setting, and Reset settings clears it', async ({ page }) 
   await expect(button(page, words.title.reset)).toHaveCount(0);
 });
 
+test('the list stays if the remote’s back key comes before What if’s first frame', async ({ page }) => {
+  await openRun(page, RUMOR);
+  await page.keyboard.press('p');
+  await page.evaluate(() => {
+    for (const key of [',', 'PageUp', 'PageUp'])
+      document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  });
+  await expect(picker(page).locator('[data-setting].selected')).toBeVisible();
+  await expect(listed(page, 'loss')).toBeVisible();
+});
+
+test('the remote’s outline reaches the results’ buttons without waiting for a frame', async ({ page }) => {
+  await openRun(page, RUMOR);
+  await page.keyboard.press(',');
+  await raiseSetting(page, 'fanout');
+  await showResults(page);
+  const outlined = await page.evaluate(() =>
+    Array.from({ length: 12 }, () => {
+      document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageUp', bubbles: true }));
+      return document.querySelector('#what-if-panel .selected')?.dataset.action;
+    }),
+  );
+  expect(outlined.join()).toContain('keepSetting,resultDetails');
+});
+
 test('a screen reader hears the verdict once', async ({ page }) => {
   await openRun(page, RUMOR);
   await page.keyboard.press(',');

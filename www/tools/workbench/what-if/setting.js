@@ -179,7 +179,6 @@ export class SettingPicker {
       this.selected = stops[stops.indexOf(this.selected) + 1] ?? '';
       // The list shows the selection itself.
       if (selectedField() && !this.showsList) this.#chosen = this.selected;
-      this.paint();
     } else if (key === 'PageDown') {
       if (!this.selected) return false;
       const field = selectedField();
