@@ -12,9 +12,12 @@ const NODES: u16 = 5;
 const KNOBS: [(&str, &str); 2] = [("probe-interval", "500ms"), ("probe-timeout", "250ms")];
 /// The tolerance in seconds, because a real process handles its timers a little late.
 const SLACK: f64 = 0.25;
+/// The test judges the median of this many kills. A single one can be out of range on correct nodes, because the times
+/// have a long tail, and the machine can stall.
+const KILLS: usize = 5;
 
-/// Returns the shortest and longest detection time over `runs` simulated runs, in seconds.
-fn simulated(runs: u32) -> (f64, f64) {
+/// Returns the detection time of each of `runs` simulated runs, in seconds.
+fn simulated(runs: u32) -> Vec<f64> {
     let knobs = KNOBS.iter().chain(&[("latency", "0ms")]).map(|(name, value)| (name.to_string(), value.to_string()));
     let (nodes, seed) = (NODES.to_string(), "1".to_string());
     let commands = vec!["20s kill 3".to_string()];
@@ -26,12 +29,11 @@ fn simulated(runs: u32) -> (f64, f64) {
         took.push(outcome.at.seconds() - 20.0)
     })
     .expect("runs");
-    (took.iter().copied().fold(f64::INFINITY, f64::min), took.iter().copied().fold(0.0, f64::max))
+    took
 }
 
-#[test]
-#[ignore = "slow"]
-fn real_swim_nodes_detect_a_kill_in_the_simulated_time() {
+/// Kills a node of a new cluster, and returns a lower and an upper bound on the detection time, in seconds.
+fn measured() -> (f64, f64) {
     let flags: Vec<String> =
         KNOBS.iter().flat_map(|(name, value)| ["--set".to_string(), format!("{name}={value}")]).collect();
     let flags: Vec<&str> = ["--protocol", "swim"].into_iter().chain(flags.iter().map(String::as_str)).collect();
@@ -54,10 +56,23 @@ fn real_swim_nodes_detect_a_kill_in_the_simulated_time() {
         }
         verdict
     });
-    let at_most = before_kill.elapsed().as_secs_f64();
-    let (shortest, longest) = simulated(1_000);
+    (at_least, before_kill.elapsed().as_secs_f64())
+}
+
+fn percentile(times: &[f64], percent: usize) -> f64 {
+    let mut sorted = times.to_vec();
+    sorted.sort_by(f64::total_cmp);
+    sorted[(sorted.len() - 1) * percent / 100]
+}
+
+#[test]
+#[ignore = "slow"]
+fn real_swim_nodes_detect_a_kill_in_the_simulated_time() {
+    let (at_least, at_most): (Vec<f64>, Vec<f64>) = (0..KILLS).map(|_| measured()).unzip();
+    let predicted = simulated(1_000);
+    let (shortest, longest) = (percentile(&predicted, 0), percentile(&predicted, 99));
     assert!(
-        at_most >= shortest && at_least < longest + SLACK,
-        "{at_least:.2} to {at_most:.2} s; the simulation takes {shortest:.2} to {longest:.2} s"
+        percentile(&at_most, 50) >= shortest && percentile(&at_least, 50) < longest + SLACK,
+        "{at_least:.2?} to {at_most:.2?} s; 99% of simulated runs take {shortest:.2} to {longest:.2} s"
     );
 }
