@@ -2,10 +2,30 @@
 
 /// The maximum number of failed tests to list. More would push the rest of the table off the screen.
 const MAX_LISTED: usize = 5;
+/// A panic message is cut to this many characters, because `assert_eq!` can print whole reports.
+const MAX_MESSAGE_CHARS: usize = 200;
+
+/// Returns the tests that a runner's `output` reports as failed. Rust tests come with their panic messages, because
+/// a truncated log may keep nothing but the table.
+pub fn find(output: &[String]) -> impl Iterator<Item = String> {
+    output.iter().filter_map(|line| parse(line)).map(|test| match panic_message(output, &test) {
+        Some(message) => format!("{test}: {message:.MAX_MESSAGE_CHARS$}"),
+        None => test,
+    })
+}
+
+/// Returns the message with which `test` panicked, on one line. libtest names each thread after its test.
+fn panic_message(output: &[String], test: &str) -> Option<String> {
+    let thread = format!("thread '{test}' ");
+    let start = output.iter().position(|line| line.starts_with(&thread) && line.contains("panicked at"))?;
+    let is_end = |line: &str| line.is_empty() || line.starts_with("note: ") || line == "stack backtrace:";
+    let lines = output[start + 1..].iter().map(|line| line.trim()).take_while(|line| !is_end(line));
+    Some(Vec::from_iter(lines).join(" "))
+}
 
 /// Returns the test that a line reports as failed. Understands libtest, Node's `spec` reporter and
 /// `tests/page/browser/exceptions-reporter.js`.
-pub fn parse(line: &str) -> Option<String> {
+fn parse(line: &str) -> Option<String> {
     let line = line.trim();
     let test = match line.strip_prefix("test ") {
         Some(rest) => rest.split_once(" ... FAILED")?.0,
@@ -34,6 +54,10 @@ pub fn describe(error: String, tests: impl IntoIterator<Item = String>) -> Strin
 mod tests {
     use super::*;
 
+    fn summarize(output: &str) -> String {
+        describe("failed".into(), find(&Vec::from_iter(output.lines().map(String::from))))
+    }
+
     #[test]
     fn each_failed_test_is_named_once() {
         let output = "
@@ -47,7 +71,34 @@ mod tests {
             ✖ lab.spec.js:9 [page] a sweep: Error: no table";
         let expected =
             "failed\n  papers::demers\n  a file opens (3ms)\n  lab.spec.js:9 [page] a sweep: Error: no table";
-        assert_eq!(describe("failed".into(), output.lines().filter_map(parse)), expected);
+        assert_eq!(summarize(output), expected);
+    }
+
+    #[test]
+    fn a_rust_test_is_listed_with_its_panic_message() {
+        let output = "\
+test http::serves_the_page ... FAILED <0.102s>
+test http::serves ... FAILED <60.004s>
+
+---- http::serves_the_page stdout ----
+
+thread 'http::serves_the_page' (4711) panicked at node/tests/real/http.rs:31:5:
+assertion `left == right` failed
+  left: 404
+ right: 200
+stack backtrace:
+   0: __rustc::rust_begin_unwind
+
+---- http::serves stdout ----
+
+thread 'http::serves' (4712) panicked at node/tests/real/cluster.rs:52:9:
+waited for a minute until it listens
+note: run with `RUST_BACKTRACE=1` environment variable to display a backtrace";
+        let expected = "\
+failed
+  http::serves_the_page: assertion `left == right` failed left: 404 right: 200
+  http::serves: waited for a minute until it listens";
+        assert_eq!(summarize(output), expected);
     }
 
     #[test]

@@ -29,17 +29,15 @@ static SLOW_TESTS_IGNORED: AtomicUsize = AtomicUsize::new(0);
 
 /// Runs a test command, and records the durations that it prints. The error names the tests that failed.
 pub fn run_timed(shell: &Shell, command: &mut Command) -> Result {
-    let (sender, failed) = channel();
+    let (sender, output) = channel();
     let result = run_and_read(shell, command, move |line| {
         TIMINGS.lock().expect("no holder panics").extend(parse(line));
         if line.trim_end().ends_with(" ... ignored, slow") {
             SLOW_TESTS_IGNORED.fetch_add(1, Ordering::Relaxed);
         }
-        if let Some(test) = failures::parse(line) {
-            let _ = sender.send(test);
-        }
+        let _ = sender.send(line.to_owned());
     });
-    result.map_err(|error| failures::describe(error, failed.try_iter()))
+    result.map_err(|error| failures::describe(error, failures::find(&Vec::from_iter(output.try_iter()))))
 }
 
 /// Returns how many Rust tests have been left out so far because they are marked as slow.
