@@ -2,11 +2,11 @@
 
 /// The maximum number of failed tests to list. More would push the rest of the table off the screen.
 const MAX_LISTED: usize = 5;
-/// A panic message is cut to this many characters, because `assert_eq!` can print whole reports.
+/// Longer panic messages are truncated, because `assert_eq!` prints both values in full.
 const MAX_MESSAGE_CHARS: usize = 200;
 
-/// Returns the tests that a runner's `output` reports as failed. Rust tests come with their panic messages, because
-/// a truncated log may keep nothing but the table.
+/// Returns the failed tests in a runner's `output`. Each Rust test includes its panic message, because a truncated CI
+/// log may show only the table of results.
 pub fn find(output: &[String]) -> impl Iterator<Item = String> {
     output.iter().filter_map(|line| parse(line)).map(|test| match panic_message(output, &test) {
         Some(message) => format!("{test}: {message:.MAX_MESSAGE_CHARS$}"),
@@ -14,7 +14,7 @@ pub fn find(output: &[String]) -> impl Iterator<Item = String> {
     })
 }
 
-/// Returns the message with which `test` panicked, on one line. libtest names each thread after its test.
+/// Returns the panic message of `test`, joined into one line. libtest names each thread after its test.
 fn panic_message(output: &[String], test: &str) -> Option<String> {
     let thread = format!("thread '{test}' ");
     let start = output.iter().position(|line| line.starts_with(&thread) && line.contains("panicked at"))?;

@@ -12,9 +12,9 @@ const NODES: u16 = 5;
 const KNOBS: [(&str, &str); 2] = [("probe-interval", "500ms"), ("probe-timeout", "250ms")];
 /// The tolerance in seconds, because a real process handles its timers a little late.
 const SLACK: f64 = 0.25;
-/// The test judges the median of this many kills. A single one can be out of range on correct nodes, because the times
-/// have a long tail, and the machine can stall.
-const KILLS: usize = 5;
+/// The number of real trials. The test checks their median, because detection time has a long tail, and a stalled
+/// machine can delay any one trial.
+const TRIALS: usize = 5;
 
 /// Returns the detection time of each of `runs` simulated runs, in seconds.
 fn simulated(runs: u32) -> Vec<f64> {
@@ -32,7 +32,7 @@ fn simulated(runs: u32) -> Vec<f64> {
     took
 }
 
-/// Kills a node of a new cluster, and returns a lower and an upper bound on the detection time, in seconds.
+/// Starts a cluster and kills one node. Returns lower and upper bounds on the detection time, in seconds.
 fn measured() -> (f64, f64) {
     let flags: Vec<String> =
         KNOBS.iter().flat_map(|(name, value)| ["--set".to_string(), format!("{name}={value}")]).collect();
@@ -68,11 +68,11 @@ fn percentile(times: &[f64], percent: usize) -> f64 {
 #[test]
 #[ignore = "slow"]
 fn real_swim_nodes_detect_a_kill_in_the_simulated_time() {
-    let (at_least, at_most): (Vec<f64>, Vec<f64>) = (0..KILLS).map(|_| measured()).unzip();
+    let (at_least, at_most): (Vec<f64>, Vec<f64>) = (0..TRIALS).map(|_| measured()).unzip();
     let predicted = simulated(1_000);
-    let (shortest, longest) = (percentile(&predicted, 0), percentile(&predicted, 99));
+    let (min, p99) = (percentile(&predicted, 0), percentile(&predicted, 99));
     assert!(
-        percentile(&at_most, 50) >= shortest && percentile(&at_least, 50) < longest + SLACK,
-        "{at_least:.2?} to {at_most:.2?} s; 99% of simulated runs take {shortest:.2} to {longest:.2} s"
+        percentile(&at_most, 50) >= min && percentile(&at_least, 50) < p99 + SLACK,
+        "{at_least:.2?} to {at_most:.2?} s; 99% of simulated runs take {min:.2} to {p99:.2} s"
     );
 }
