@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
 import { OPENING } from '../../../www/session/opening.js';
-import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
-import { answer, EXPERIMENTS, glue, plan, pool, questionsFor, runAfter, signal, stageAfter } from '../what-if/lab.js';
+import { experimentOf } from '../../../www/tools/lab/wording.js';
+import { answer, EXPERIMENTS, glue, plan, pool, questionsFor, runAfter, signal } from '../what-if/lab.js';
 
 const EXERCISE = ['1s inject 1 pizza', '12s kill 3', '13s inject 1 sushi', '30s restart 3', '35s anti-entropy on'];
 
@@ -42,7 +42,7 @@ test('a slow network takes longer, although the stage counts rounds', async () =
 
 test('the caption names the commands and settings that the points have run', async () => {
   const commands = ['1s set loss 90%', '1.04s partition 1-10 | 11-20', '2s inject 1'];
-  const { run, size } = await questionsFor(runAfter({ nodes: '20' }, commands), { isFile: true });
+  const { run, size } = await questionsFor(runAfter({ nodes: '20' }, commands));
   const captionOf = async (question) => (await answer({ ...question, runs: '1' })).experiment;
   assert.match(
     await captionOf({ ...run, knob: 'loss', values: '0%, 10%' }),
@@ -83,62 +83,22 @@ test('every ready question of every protocol is valid, and takes the measure tha
   }
 });
 
-test('“This run” measures the cluster as it stands, whatever the pauses, and names its experiment', async () => {
-  const steps = EXERCISE.map((command) => readAct(command).text);
-  const after = async (count, pause) => {
-    const commands = steps.slice(0, count).map((text, i) => `${(i + 1) * pause}s ${text}`);
-    return (await questionsFor({ ...OPENING, commands })).run;
-  };
-  for (const count of [1, 2, 3, 4, 5]) assert.deepEqual(await after(count, 2), await after(count, 41));
-  const withFault = await answer(await after(3, 2));
-  assert.match(withFault.experiment, /\. One update, with node 3 down\./);
-  assert.match(withFault.headline, /^Reaching every node takes/);
-  const { experiment, medians } = await answer(await after(5, 41));
-  assert.match(experiment, /anti-entropy on\. One update, in a fresh cluster\.$/);
-  // log2 n + ln n + 1.18 is 4.6 at 4 nodes, and 12.4 at 100.
-  assert.ok(medians[0] <= 5 && Math.abs(medians.at(-1) - 12.4) < 1, `${medians}`);
-});
-
-test('“This run” names the action that it adds, and a store’s fault', async () => {
-  const captionOf = async (run) => (await answer({ ...(await questionsFor(run)).run, runs: '1' })).experiment;
-  assert.match(await captionOf(EXPERIMENTS.cut), /\. A crash of a random node, with a cut in the network\./);
-  assert.match(
-    await captionOf(runAfter({ protocol: 'dynamo', nodes: '8' }, ['1s kill 3', '2s put 1'])),
-    /\. 30 writes and then 30 reads through random nodes, with node 3 down\./,
-  );
-});
-
-test('“This run” keeps the times of a scenario file', async () => {
-  const { run } = await questionsFor(EXPERIMENTS['late restart'], { isFile: true });
-  assert.deepEqual(run.setup.commands, EXPERIMENTS['late restart'].commands);
+test('“My commands” plays the commands at their exact times, and lists them', async () => {
+  const { run } = await questionsFor({ ...OPENING, commands: EXERCISE });
+  assert.deepEqual(run.setup.commands, EXERCISE);
   assert.match(
     (await answer({ ...run, runs: '1' })).experiment,
-    /kill 3 at 1 s, inject 1 sushi at 2 s, restart 3 at 30 s/,
+    /inject 1 pizza at 1 s, kill 3 at 12 s, inject 1 sushi at 13 s, restart 3 at 30 s/,
   );
 });
 
-for (const [name, played] of Object.entries(EXPERIMENTS)) {
-  test(`“This run” has What if’s samples at the stage’s size: ${name}`, async () => {
-    const question = (await questionsFor(played)).run;
-    const run = stageAfter(played).situation;
-    assert.ok(question.nodes.split(', ').includes(String(run.nodes)));
-    const { result, experiment } = await answer({ ...question, nodes: String(run.nodes), runs: '2' });
-    const { offer } = glue.question(run, run, 'nodes');
-    assert.equal(Boolean(offer), ['late restart', 'cut', 'join'].includes(name));
-    assert.equal(experiment.includes('A crash of a random node'), name === 'cut' || name === 'join');
-
-    const measured = offer ? glue.accept_offer(run, run, 'nodes').after : run;
-    const whatIf = new Measurement(measured, measured);
-    const twoSeeds = { ...pool, ask: (...request) => (request[1] === 'seedCount' ? 2 : pool.ask(...request)) };
-    await whatIf.run('nodes', { pool: twoSeeds, cache: new SampleCache(), signal });
-    whatIf.inRounds = null;
-    for (const [index, id] of whatIf.question.scope.measures.entries()) {
-      const own = result.points[0].samples.map(({ results }) => results[result.scope.measures.indexOf(id)]);
-      assert.deepEqual(
-        own,
-        whatIf.after.map(({ results }) => results[index]),
-        id,
-      );
-    }
-  });
-}
+test('“My commands” includes the stage’s size, and says when it adds an action', async () => {
+  for (const [name, played] of Object.entries(EXPERIMENTS)) {
+    const { run } = await questionsFor(played);
+    assert.ok(run.nodes.split(', ').includes(String(played.nodes)), name);
+    assert.deepEqual(run.setup.commands.slice(0, played.commands.length), played.commands, name);
+    const hasAdded = run.setup.commands.length > played.commands.length;
+    assert.equal(hasAdded, name === 'cut' || name === 'join', name);
+    assert.equal(experimentOf(await plan(run)).includes('The Lab added the crash'), hasAdded, name);
+  }
+});

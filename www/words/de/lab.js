@@ -25,7 +25,7 @@ export const lab = {
     failures: 'Paketverlust: Scheitern Anfragen?',
     error: 'Paketverlust: Wie ungenau?',
     price: 'Mehr Fanout: Was kostet das?',
-    run: 'Dieser Lauf in anderen Größen',
+    run: 'Meine Befehle in anderen Größen',
   },
   points: 'Alle Punkte',
   done: 'Fertige Läufe',
@@ -87,9 +87,6 @@ export const lab = {
     crash: 'Ein zufälliger Knoten stürzt bei 10 s ab.',
     /** @type {(writes: number, reads: number) => string} */
     requests: (writes, reads) => `${writes} Schreib- und dann ${reads} Leseanfragen über zufällige Knoten`,
-    randomCrash: 'Ein Absturz eines zufälligen Knotens',
-    /** @type {(nodes: string) => string} */
-    scaled: (nodes) => `Das gilt für ${nodes} und wird an jede Größe angepasst.`,
     /** @type {(commands: string) => string} */
     commands: (commands) => `Befehle: ${commands}.`,
     /** @type {(nodes: string, commands: string) => string} */

@@ -26,7 +26,7 @@ export const lab = {
     failures: 'Packet loss: how many requests fail?',
     error: 'Packet loss: how large an error?',
     price: 'Higher fanout: what does it cost?',
-    run: 'This run, at other sizes',
+    run: 'My commands, at other sizes',
   },
 
   vary: 'Vary',
@@ -131,9 +131,6 @@ export const lab = {
     crash: 'One random node crashes at 10 s.',
     /** @type {(writes: number, reads: number) => string} */
     requests: (writes, reads) => `${writes} writes and then ${reads} reads through random nodes`,
-    randomCrash: 'A crash of a random node',
-    /** @type {(nodes: string) => string} */
-    scaled: (nodes) => `That is for ${nodes}, and is adapted to each size.`,
     /** @type {(commands: string) => string} */
     commands: (commands) => `Commands: ${commands}.`,
     /** @type {(nodes: string, commands: string) => string} */

@@ -30,7 +30,7 @@ export const lab = {
     failures: 'Pérdidas: ¿cuántas peticiones fallan?',
     error: 'Pérdidas: ¿cuánto error?',
     price: 'Más fanout: ¿cuánto cuesta?',
-    run: 'Esta prueba, con otros tamaños',
+    run: 'Mis comandos, con otros tamaños',
   },
   points: 'Todos los puntos',
   done: 'Pruebas hechas',
@@ -92,9 +92,6 @@ export const lab = {
     crash: 'Un nodo al azar se cae a los 10 s.',
     /** @type {(writes: number, reads: number) => string} */
     requests: (writes, reads) => `${writes} escrituras y luego ${reads} lecturas a través de nodos al azar`,
-    randomCrash: 'La caída de un nodo al azar',
-    /** @type {(nodes: string) => string} */
-    scaled: (nodes) => `Eso vale para ${nodes} y se adapta a cada tamaño.`,
     /** @type {(commands: string) => string} */
     commands: (commands) => `Comandos: ${commands}.`,
     /** @type {(nodes: string, commands: string) => string} */
