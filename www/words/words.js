@@ -10,7 +10,7 @@ import { withFallback } from './fallback.js';
 import { numbersIn } from './numbers.js';
 import { translatorOf } from './translator.js';
 
-/** @import { Frame, NodeView } from '../engine/types.js' */
+/** @import { Frame, Knob, NodeView } from '../engine/types.js' */
 /** @typedef {typeof en} Words */
 
 /**
@@ -84,6 +84,17 @@ export const list = (items) => numbers.list(items);
  * @param {{ label: string }} protocol
  */
 export const shortLabel = ({ label }) => label.replace(/ \(.*\)$/, '');
+
+/**
+ * Returns a run's name. A protocol with a stop rule is named for it, so a run that never stops is named by its mode.
+ * @param {{ label: string, knobs: readonly Knob[] }} protocol From the catalog.
+ * @param {Readonly<Record<string, string>>} knobs The run's settings. A missing one has its default.
+ */
+export function systemName(protocol, knobs) {
+  /** @param {string} name */
+  const setting = (name) => knobs[name] ?? protocol.knobs.find((knob) => knob.name === name)?.default;
+  return (setting('stop') === 'never' && words.title.endlessGossip[setting('mode')]) || shortLabel(protocol);
+}
 
 /** What a node is for who believes this of it. @param {number} belief */
 export const beliefWord = (belief) => (belief === BELIEF.DEAD && crashed ? crashed : words.beliefs[belief]);

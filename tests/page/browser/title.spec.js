@@ -141,7 +141,7 @@ test('a link can fix the size or the system, and a lesson or an embed offers no 
   for (const query of sample(3, ['?lock=all', '?only=inject,kill', '?hide=settings', '?embed', '?hide=title'])) {
     await openRun(page, 'nodes 5', query);
     await page.keyboard.press(';');
-    await expect(title(page)).toContainText('Rumor mongering · 5 nodes');
+    await expect(title(page)).toContainText('Push gossip · 5 nodes');
     await expect(title(page).locator('p')).toBeVisible({ visible: !/embed|title/.test(query) });
     await expect(menu(page)).toHaveCount(0);
   }
@@ -151,14 +151,14 @@ test('a link can fix the size or the system, and a lesson or an embed offers no 
   await settled(page, step.key);
   await expect(title(page)).toBeEmpty();
   await page.keyboard.press('k');
-  await expect(title(page).locator('p')).toHaveText('Rumor mongering · 4 nodes');
+  await expect(title(page).locator('p')).toHaveText('Push gossip · 4 nodes');
 });
 
 test('a shape is two clicks away, reaches everyone, and is recalled by the next', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await choose(page, 'Tree');
-  await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes · tree');
+  await expect(opener(page)).toHaveText('Push gossip · 4 nodes · tree');
   await choose(page, '50');
   await expect(opener(page)).toContainText('50 nodes');
   await press(page, 'Inject');
@@ -168,7 +168,7 @@ test('a shape is two clicks away, reaches everyone, and is recalled by the next'
   await expect(option(page, 'Cube')).toBeFocused();
   await expectAccessible(page);
   await option(page, 'Random').click();
-  await expect(opener(page)).toHaveText('Rumor mongering · 50 nodes · random graph');
+  await expect(opener(page)).toHaveText('Push gossip · 50 nodes · random graph');
   await expect(page.getByText(`Previous run: the tree took ${/\d+/.exec(last)} rounds`)).toBeVisible();
 });
 
@@ -178,7 +178,7 @@ test('What if changes the stop rule with the shape, and says so', async ({ page 
   const topology = await chooseSetting(page, 'topology');
   await topology.selectOption('star');
   await expect(page.getByText(words.whatIf.stopRule())).toBeVisible();
-  await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes · star');
+  await expect(opener(page)).toHaveText('Push gossip · 4 nodes · star');
 });
 
 test('Reset settings clears a storm’s settings, which choosing the same system keeps', async ({ page }) => {
@@ -196,7 +196,7 @@ test('Reset settings clears a storm’s settings, which choosing the same system
 test('the menu adds a node, and the title counts it', async ({ page }) => {
   await openRun(page, 'nodes 6\ntopology line\nset fanout 2');
   await choose(page, 'Add a node');
-  await expect(opener(page)).toHaveText('Rumor mongering · 7 nodes · line fanout 2 · latency 10ms–100ms · 1 more');
+  await expect(opener(page)).toHaveText('Push gossip · 7 nodes · line fanout 2 · latency 10ms–100ms · 1 more');
 });
 
 test('a system that ignores the topology says so, and offers no shapes', async ({ page }) => {

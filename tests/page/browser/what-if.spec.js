@@ -419,7 +419,7 @@ test('every group of radio buttons has a choice after a change of system', async
   await page.keyboard.press(',');
   await chooseSetting(page, 'mode');
   await expect(picker(page).getByRole('radio', { name: 'push', exact: true })).toBeChecked();
-  await page.getByRole('button', { name: /^Rumor mongering/ }).click();
+  await page.getByRole('button', { name: /^Push gossip/ }).click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Anti-entropy/ })

@@ -1,14 +1,18 @@
-/** What the title says after the system's name. */
+/** The run's name, and the settings that the title lists after it. */
 import { specialZero, zeroText } from '../../captions/zeros.js';
 import { amountOf } from '../../engine/amount.js';
 import { commandedSettings, differencesOf, usesRounds } from '../../session/setup.js';
-import { capacityText, words } from '../../words/words.js';
+import { capacityText, systemName, words } from '../../words/words.js';
 
 /** @import { App } from '../../app.js' */
 
 const MAX_NAMED_SETTINGS = 2;
 /** Files from earlier releases imply these, so they are rarely the user's choice, and come last. */
 const IMPLIED_SETTINGS = ['tcp', 'model'];
+
+/** @param {Pick<App, 'setup' | 'run' | 'protocol'>} app */
+export const runName = ({ setup, run, protocol }) =>
+  systemName(protocol, { ...setup.knobs, ...commandedSettings(run) });
 
 /**
  * Returns a text for each setting that differs from the preset, the most important first.

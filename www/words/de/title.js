@@ -7,6 +7,7 @@ export const titleActions = {
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/title.js').title>} */
 export const title = {
+  endlessGossip: { push: 'Push-Gossip', pull: 'Pull-Gossip', 'push-pull': 'Push-Pull-Gossip' },
   nodes: 'Knoten',
   otherSize: 'andere',
   otherSizeLabel: 'Andere Knotenzahl',

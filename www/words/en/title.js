@@ -4,6 +4,12 @@ export const titleActions = {
 };
 
 export const title = {
+  /** The names of runs whose nodes never stop, by their mode. */
+  endlessGossip: /** @type {Record<string, string>} */ ({
+    push: 'Push gossip',
+    pull: 'Pull gossip',
+    'push-pull': 'Push-pull gossip',
+  }),
   nodes: 'Nodes',
   otherSize: 'other',
   otherSizeLabel: 'Other number of nodes',

@@ -7,6 +7,7 @@ export const titleActions = {
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/title.js').title>} */
 export const title = {
+  endlessGossip: { push: 'Gossip push', pull: 'Gossip pull', 'push-pull': 'Gossip push-pull' },
   nodes: 'Nodos',
   otherSize: 'otro',
   otherSizeLabel: 'Otro número de nodos',
