@@ -8,6 +8,12 @@ const cache = new WeakMap();
 const MAX_ROUND = 0xffff;
 
 /**
+ * Returns whether nodes take their turns in rounds, in which messages take no time.
+ * @param {import('./types.js').Setup['knobs']} values
+ */
+export const usesRounds = ({ clock }) => clock === 'rounds' || clock === 'sweep';
+
+/**
  * Returns the round of an event, `elapsed` after the update. The update itself is round 0. Synchronous rounds begin
  * within one `length` of it, so their numbers do not depend on the moment of the click.
  * @param {number} elapsed

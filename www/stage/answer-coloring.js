@@ -60,6 +60,7 @@ function cachedColoring(question) {
     colorings.get(question) ??
     sorting({
       name: 'knows',
+      counted: yesLook,
       look(_, i) {
         if (question.awareness[i] === 'verifying') return CHECKING;
         const mistake = mistakeOf(question, i);
@@ -71,7 +72,7 @@ function cachedColoring(question) {
       word: (frame, i) => answerText(question, frame, i) ?? stateWord(frame.state[i] & ~NODE.FROZEN, frame.updates > 0),
       rows() {
         const say = words.question;
-        const [no = say.notYet, doubt = say.pending] = facesOf(question).map((lines) => lines.join(' '));
+        const [no = say.notYet, doubt = say.pending] = facesOf(question).map((lines) => lines?.join(' '));
         const [yes] = countLabels(question, 2);
         return [
           { label: yes, look: yesLook },

@@ -30,6 +30,7 @@ import { FILLS } from './visual-language.js';
  * @property {(frame: Frame, index: number, clock: number) => Look} look
  * @property {(frame: Frame, index: number) => string} word  Inside the disc.
  * @property {(frame: Frame, index: number) => string[] | null} [lines]  Replace the word. With null, a disc shows what its node holds.
+ * @property {Look} [counted]  The look of the nodes that the question on the stage counts.
  * @property {boolean} [hasAnswers]  Whether those lines are set like the answers to a question.
  * @property {(frame: Frame, clock: number) => (Row & { nodes: number })[]} legend  The kinds that some node has.
  * @property {(view: { eyes: number, about?: number, isPlain?: boolean, color: string }) => boolean} [reigns]  Whether it shows whatever was chosen. Nobody can choose it.
@@ -63,7 +64,7 @@ const notRunning = () => [{ label: words.state.down, look: LOOKS.down }, { label
 
 /**
  * A coloring by kinds of running nodes.
- * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'lines' | 'hasAnswers' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[], pausedLook?: (index: number) => Look }} kinds
+ * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'lines' | 'counted' | 'hasAnswers' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[], pausedLook?: (index: number) => Look }} kinds
  * @returns {Coloring}
  */
 export function sorting({ look, word, rows, pausedLook = () => LOOKS.paused, ...rest }) {
