@@ -9,7 +9,7 @@ import { words } from '../www/words/words.js';
 
 /** @import { Glue, Knob, Protocol } from '../www/engine/types.js' */
 
-const NAMES = ['protocols.md', 'glossary.md', 'lessons.md'];
+const NAMES = ['protocols.md', 'glossary.md', 'lessons.md', 'scenarios.md'];
 export const PAGES = NAMES.map((name) => new URL(`../docs/${name}`, import.meta.url));
 
 const BLOCK = /<!-- npm run docs: (.+?) -->.*?<!-- end -->/gs;
@@ -156,9 +156,10 @@ function protocolReference({ name, deeds }, settings, protocols) {
  * @returns {Record<string, string>}
  */
 export function generateBlocks(engine) {
-  const { protocols, topologies, metrics } = engine.catalog();
+  const { protocols, commands, topologies, metrics } = engine.catalog();
   const settings = placeSettings(protocols);
   const overview = protocols.map(({ name, label }) => `[${label}](#${name})`);
+  const effects = commands.map(({ label, help }) => [code(label), help]);
   const shapes = topologies.map(({ name, help }) => [code(name), help]);
   const measures = metrics.map(({ name, unit, help }) => [code(name), unit, help]);
   const terms = Object.values(glossary.terms)
@@ -170,6 +171,7 @@ export function generateBlocks(engine) {
       protocols.map((protocol) => [protocol.name, protocolReference(protocol, settings, protocols)]),
     ),
     common: settingsTable(settings.filter(({ section }) => section === 'common settings').map(({ knob }) => knob)),
+    commands: table(['Command', 'Effect'], effects),
     topologies: table(['Topology', 'Description'], shapes),
     metrics: table(['Metric', 'Unit', 'Description'], measures),
     glossary: table(['Term', 'Definition'], terms),
