@@ -4,7 +4,7 @@ use crate::shell::{Result, Shell, run};
 use crate::tools;
 
 /// The commit of the last release.
-pub const BASELINE: &str = "5282aff8";
+pub const BASELINE: &str = "c91aa3e3";
 
 pub fn check(shell: &Shell, baseline: &str) -> Result {
     let mut command = tools::semver_checks(shell)?;
