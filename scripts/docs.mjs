@@ -159,7 +159,9 @@ export function generateBlocks(engine) {
   const { protocols, commands, topologies, metrics } = engine.catalog();
   const settings = placeSettings(protocols);
   const overview = protocols.map(({ name, label }) => `[${label}](#${name})`);
-  const effects = commands.map(({ label, help }) => [code(label), help]);
+  // The catalog's commands include the protocols' own, which have their own tables.
+  const own = new Set(protocols.flatMap(({ deeds }) => deeds.map(({ name }) => name)));
+  const effects = commands.filter(({ name }) => !own.has(name)).map(({ label, help }) => [code(label), help]);
   const shapes = topologies.map(({ name, help }) => [code(name), help]);
   const measures = metrics.map(({ name, unit, help }) => [code(name), unit, help]);
   const terms = Object.values(glossary.terms)
