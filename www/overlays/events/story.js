@@ -1,6 +1,6 @@
 /** The engine's story as the page shows it: which line is current, which lie ahead, and the moment of each. */
 import { timedFrom } from '../../engine/questions.js';
-import { questionOf, showsQuestions } from '../../stage/question.js';
+import { durationText, questionOf, showsQuestions } from '../../stage/question.js';
 import { Furthest } from './furthest.js';
 
 /** @import { StoryLine } from '../../engine/generated.js' */
@@ -55,7 +55,10 @@ export function tellsOf(question, line) {
  */
 export function repeatsCount(question, { result }) {
   if (result?.type !== 'count' || result.ending !== 'answered') return false;
-  if (result.outcome || result.downtime || result.takeovers.length > 0) return false;
+  // The caption tells of a single takeover, and the stopwatch times it if it has ended the outage.
+  const times = result.takeovers.map(({ since, at }) => durationText(at - (since ?? result.since)));
+  const addsTakeovers = times.length > 1 || times.some((time) => time !== durationText(result.at - result.since));
+  if (result.outcome || result.downtime || addsTakeovers) return false;
   const isSameCount = result.kind === question.kind && result.yes === question.yes && result.total === question.total;
   return isSameCount && result.since === timedFrom(question) && result.at === question.end;
 }

@@ -71,7 +71,7 @@ export function withCountRoom(place, size, { isSplit, isAside, isMiddleFree, has
   if (isMiddleFree) {
     const [tall, footer] = [HEIGHT.inline * letters, hasFooter ? FOOTER * letters : 0];
     const aside = { x: width / 2, y: height - (tall + footer) / 2, width, height: tall + footer };
-    const wide = Math.min(width - letters, WIDTH.inline * letters);
+    const wide = Math.min(width - 2 * letters, WIDTH.inline * letters);
     const countRoom = { x: aside.x, y: aside.y - footer / 2, width: wide, height: tall };
     return { ...place({ ...size, height: height - aside.height }), countRoom, aside, isCountInline: true };
   }
