@@ -42,6 +42,8 @@ export interface Clip {
 export interface SlideFigure {
   /** For the file name. */
   name: string;
+  /** The changed settings, for the file name. */
+  settings?(source: SlideSource): string[];
   label: string;
   title(source: SlideSource): string;
   panels: Panel[];

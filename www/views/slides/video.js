@@ -54,13 +54,13 @@ async function encode(frameAt, lengthMs) {
 
 /**
  * Rejects when `signal` aborts.
- * @param {EngineClient} client The engine of the run on screen.
- * @param {() => Promise<{ client: EngineClient }>} another Starts the engine that replays it.
+ * @param {import('./types.js').SlideSource} onScreen
+ * @param {() => Promise<{ client: EngineClient }>} another Starts the engine that replays the run.
  * @param {import('./types.js').SlideFigure} figure
  * @param {Required<import('./types.js').Clip>} clip
  * @param {{ signal: AbortSignal, onProgress(share: number): void }} options
  */
-export async function recordVideo(client, another, figure, { from, to, seconds }, { signal, onProgress }) {
+export async function recordVideo({ client, run }, another, figure, { from, to, seconds }, { signal, onProgress }) {
   const { client: replayer } = await another();
   const lifetime = new AbortController();
   // Canceling must not wait for an engine that is busy with a long range.
@@ -69,7 +69,8 @@ export async function recordVideo(client, another, figure, { from, to, seconds }
     signal.addEventListener('abort', () => reject(signal.reason), { signal: lifetime.signal });
   });
   try {
-    const setup = await Promise.race([canceled, client.ask('setup')]);
+    // Only the page knows which settings are the user's, and the title names those.
+    const setup = { ...(await Promise.race([canceled, client.ask('setup')])), changed: run.setup.changed };
     signal.throwIfAborted();
     const speed = (to - from) / (seconds * 1_000_000);
     const source = await Promise.race([canceled, replay(replayer, setup, from, speed)]);
