@@ -46,7 +46,7 @@ export const help = {
     strike: 'den Knoten im Fokus ausschalten oder neu starten',
   },
   remote:
-    'Beim Vorführen wirken ← und → wie Bild auf und Bild ab, weil manche Fernbedienungen diese Tasten senden. Mit der Umschalttaste gehen sie wie sonst einen Schritt zurück oder vor.',
+    'Beim Vorführen wirken ← und → wie Bild auf und Bild ab, weil manche Fernbedienungen diese Tasten senden. Mit der Umschalttaste gehen sie wie sonst einen Schritt zurück oder vor. Im Vollbild beendet das erste Esc nur das Vollbild.',
   parametersAbout: 'Häng sie an die Adresse der Seite an. Verbinde mehrere mit &, wie im ersten Beispiel.',
   parameters: {
     run: 'Startet einen Lauf. Jede Einstellung lässt sich mit ihrem Namen angeben.',

@@ -41,7 +41,7 @@ export const help = {
     strike: 'kill or restart the focused node',
   },
   remote:
-    'In Present, ← and → act as Page Up and Page Down, because some remotes send these keys. With Shift, they step back and forward as usual.',
+    'In Present, ← and → act as Page Up and Page Down, because some remotes send these keys. With Shift, they step back and forward as usual. In full screen, the first Esc only leaves the full screen.',
   parametersAbout: 'Add these to the page’s address. Combine them with &, as in the first example.',
   parameters: {
     run: 'Starts a run. Any setting can be given by name.',

@@ -46,7 +46,7 @@ export const help = {
     strike: 'apagar o encender el nodo enfocado',
   },
   remote:
-    'Al presentar, ← y → actúan como Re Pág y Av Pág, porque algunos mandos envían esas teclas. Con Mayúsculas, retroceden o avanzan un paso, como de costumbre.',
+    'Al presentar, ← y → actúan como Re Pág y Av Pág, porque algunos mandos envían esas teclas. Con Mayúsculas, retroceden o avanzan un paso, como de costumbre. En pantalla completa, el primer Esc solo sale de ella.',
   parametersAbout: 'Añádelos a la dirección de la página. Combínalos con &, como en el primer ejemplo.',
   parameters: {
     run: 'Inicia una ejecución. Admite cualquier ajuste por su nombre.',
