@@ -1,0 +1,67 @@
+// What Compare says of its two runs, on the real App.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { varied } from '../../../www/tools/compare/variables.js';
+import { app, caption, frame, open, press } from '../app/app.js';
+import { glue } from '../views/render.js';
+
+const parse = (scenario) => glue.parse_scenario(`gossip 7; seed 1; protocol ${scenario}`);
+const RUMOR = 'rumor; nodes 50; set clock rounds; at 1s inject 1 pizza';
+
+async function compare(scenario, name, value) {
+  await open(parse(scenario));
+  await press('runBoth', varied(app.done, name, value, app.catalog));
+}
+
+/** Moves both runs to a second, and returns the caption. */
+async function captionAt(second) {
+  app.session.pause();
+  for (const { run } of [app, app.beside]) await run.seek(second * 1e6);
+  await frame(0);
+  await frame(0);
+  return caption().replaceAll('\u00a0', ' ');
+}
+
+/** Returns a run's result, as its own story words it. */
+const roundsOf = ({ run }) => run.shown.story.lines[0].result.rounds;
+
+test('Compare’s last caption names both sides, and rewinding takes their results back', async () => {
+  await compare(RUMOR, 'fanout', '3');
+  const ending = await captionAt(40);
+  const [slow, fast] = [app, app.beside].map(roundsOf);
+  assert.ok(fast < slow);
+  assert.equal(ending, `Fanout 1: all 50 in ${slow} rounds. Fanout 3: all 50 in ${fast} rounds.`);
+  assert.equal(await captionAt(fast + 1.5), `Fanout 1: no result yet. Fanout 3: all 50 in ${fast} rounds.`);
+  assert.equal(await captionAt(2), 'Injected pizza at node 1.');
+  assert.equal(await captionAt(0), 'Fanout 1 versus fanout 3.');
+});
+
+/** A scenario, the change on the right, and the caption after 40 s. */
+const ENDINGS = [
+  [RUMOR, 'loss', '0.3', /^Packet loss 0%: all 50 in \d+ rounds\. Packet loss 30%: all 50 in \d+ rounds\.$/],
+  [RUMOR, 'nodes', '200', /^50 nodes: all 50 in [^:]+ 200 nodes: all 200 in /],
+  [RUMOR, 'topology', 'random 4', /^Mesh: all 50 in [^:]+ Random graph 4: /],
+  [`${RUMOR}; at 3s kill 4`, 'fanout', '3', /^Injected pizza at node 1\. Fanout 1: all 49 [^:]+ Fanout 3: all 49 /],
+  ['swim; nodes 8; at 1s kill 3', 'protocol', 'cassandra', /^SWIM: all 7 marked it dead [^:]+ Cassandra: all 7 /],
+  ['swim; nodes 8; at 1s kill 3', 'loss', '40%', /^Packet loss 0%: [^:]+ Packet loss 40%: .* Live nodes .* dead\.$/],
+  ['redis; nodes 6; at 1s kill 1,2', 'nodes', '12', /^6 nodes: stuck, no majority\. 12 nodes: node 7 replaced 1, /],
+  ['consul; nodes 6; at 30s ask 5 1', 'seed', '2', /^Looked up web at 5\. Seed 1: on [^:]+ Seed 2: on /],
+];
+
+for (const [scenario, name, value, expected] of ENDINGS) {
+  test(`Compare’s ending with ${name} ${value} after “${scenario}”`, async () => {
+    await compare(scenario, name, value);
+    assert.match(await captionAt(40), expected);
+  });
+}
+
+test('two branches name their own actions', async () => {
+  await open(parse('swim; nodes 8; at 1s kill 3'));
+  await press('runBoth', parse('swim; nodes 8; at 1s kill 4'));
+  assert.equal(await captionAt(2), 'This branch: Killed node 3. The other branch: Killed node 4.');
+  assert.match(
+    await captionAt(40),
+    /^This branch: Killed node 3 \(all 7 .*\)\. The other branch: Killed node 4 \(all 7 /,
+  );
+});
