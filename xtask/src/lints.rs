@@ -75,8 +75,11 @@ mod tests {
     #[test]
     fn ci_uses_the_version_on_which_lints_fail() {
         let version = rust_version(include_str!("../../Cargo.toml")).unwrap();
-        let workflow = include_str!("../../.github/workflows/ci.yml");
-        let defaults: Vec<_> = workflow.lines().filter_map(|line| line.split("rustup default ").nth(1)).collect();
+        let workflows = concat!(
+            include_str!("../../.github/workflows/ci.yml"),
+            include_str!("../../.github/workflows/platforms.yml")
+        );
+        let defaults: Vec<_> = workflows.lines().filter_map(|line| line.split("rustup default ").nth(1)).collect();
         assert_eq!(defaults, [version; 3]);
     }
 }
