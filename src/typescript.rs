@@ -95,6 +95,8 @@ fn the_declarations_match_the_rust_types() {
         lab::what_if::Change,
         lab::what_if::Comparison,
         lab::what_if::Fitted,
+        lab::what_if::LaterCommand,
+        lab::what_if::OwnExperiment,
         lab::what_if::Question,
         lab::what_if::Sample,
         observe::frame::Frame,

@@ -4,6 +4,7 @@ use super::{from_js, instant, registry, to_js, too_many_nodes};
 use crate::knob::Problem;
 use crate::lab::what_if::{self, Measured, Scope};
 use crate::registry::SetupError;
+use crate::report::{Action, Measure};
 use crate::settings::Setup;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -37,6 +38,49 @@ pub fn with_commands(setup: JsValue, script: JsValue, setting: &str) -> Result<J
 #[wasm_bindgen]
 pub fn accept_offer(before: JsValue, after: JsValue, setting: &str, now: Option<f64>) -> Result<JsValue, JsValue> {
     reply(registry().accept_offer(&from_js(before)?, &from_js(after)?, setting, now.map(instant)))
+}
+
+/// Returns both setups with the setting's own experiment in place of their commands, as an `OwnExperiment`.
+///
+/// `kind` is the user's last action, if any: `update`, `crash`, `request` or `rolling-restart`. It chooses the
+/// experiment for `nodes`, `loss`, `latency` and `protocol`.
+#[wasm_bindgen]
+pub fn own_experiment(
+    before: JsValue,
+    after: JsValue,
+    setting: &str,
+    kind: Option<String>,
+) -> Result<JsValue, JsValue> {
+    let action = match kind.as_deref() {
+        None => None,
+        Some("update") => Some(Action::Inject),
+        Some("crash") => Some(Action::Crash),
+        Some("request") => Some(Action::Requests),
+        Some("rolling-restart") => Some(Action::RollingRestart),
+        Some(other) => return Err(invalid("kind", other)),
+    };
+    reply(registry().own_experiment(&from_js(before)?, &from_js(after)?, setting, action))
+}
+
+/// Returns the setup that `measure` runs for `seed`. An offered experiment gets that seed's keys and faulty nodes.
+#[wasm_bindgen]
+pub fn with_seed(setup: JsValue, seed: u32) -> Result<JsValue, JsValue> {
+    reply(registry().with_seed(&from_js(setup)?, seed))
+}
+
+/// Returns the `Scope` in which to take a list of measures from a setup.
+#[wasm_bindgen]
+pub fn scope_for(setup: JsValue, measures: JsValue) -> Result<JsValue, JsValue> {
+    let measures = read("measures", measures)?;
+    reply(registry().model(&from_js(setup)?).map(|model| model.scope(measures)))
+}
+
+/// Returns the first of a setup's commands that falls within one of a measure's results, as a `LaterCommand`, or null.
+#[wasm_bindgen]
+pub fn later_command(setup: JsValue, measure: JsValue, results: JsValue) -> Result<JsValue, JsValue> {
+    let setup: Setup = from_js(setup)?;
+    let (measure, results): (Measure, Vec<Measured>) = (read("measure", measure)?, read("results", results)?);
+    Ok(to_js(&what_if::later_command(&setup.commands, measure, &results)))
 }
 
 /// Returns how many seeds to run, at most `wanted`. `events` is the cost of one seed: the number of events in both
@@ -111,8 +155,11 @@ pub fn find_failure(setup: JsValue, search: JsValue, first: u32, end: u32) -> Re
 }
 
 fn read<T: DeserializeOwned>(name: &str, value: JsValue) -> Result<T, JsValue> {
-    let problem = |error| to_js(&[Problem::new(name, format!("Invalid {name}: {error}."))]);
-    serde_wasm_bindgen::from_value(value).map_err(problem)
+    serde_wasm_bindgen::from_value(value).map_err(|error| invalid(name, error))
+}
+
+fn invalid(name: &str, error: impl std::fmt::Display) -> JsValue {
+    to_js(&[Problem::new(name, format!("Invalid {name}: {error}."))])
 }
 
 fn reply(result: Result<impl Serialize, SetupError>) -> Result<JsValue, JsValue> {

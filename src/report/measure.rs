@@ -16,7 +16,7 @@ pub enum Measure {
     Missed,
     /// The time from the last new input until every live node's estimate is within 1% of the average.
     EstimateTime,
-    /// The largest relative error of an estimate when the nodes agree, or when the measurement ends.
+    /// The largest relative error of an estimate when the nodes agree within 0.1%, or when the measurement ends.
     EstimateError,
     /// The time from the last `kill` until no live node considers its victims alive or merely suspect.
     /// Without a `kill`, the victims are the nodes that a partition, an isolation or a pause cuts off from the rest.
@@ -43,14 +43,18 @@ pub enum Measure {
     Bytes,
     /// The time from the last write, or the end of the last fault, until the live replicas have every acknowledged write.
     OutOfDateTime,
-    /// The share of the last simultaneous writes that a live node has discarded by the end of their spread.
+    /// The share of the last simultaneous writes that a live node has discarded, or that no live node has, by the end
+    /// of their spread.
     LostWrites,
-    /// The number of nodes that were declared dead while running, up to the end of a rolling restart's window.
+    /// The number of nodes that were declared dead while running, from the start of the run to the end of a rolling
+    /// restart's window.
     FalseDeaths,
     /// Messages sent per second, divided by the larger of the numbers of live nodes at the window's start and end.
     MessagesPerNode,
     /// The messages that the whole cluster sends from the last `inject` until every node has stopped spreading.
     TotalMessages,
+    /// The most messages that one node sends and is sent within one second, whether or not they arrive.
+    BusiestNode,
 }
 
 /// The unit of a [`Measure`].
@@ -109,7 +113,7 @@ impl Measure {
             | Self::FailedRequests => Unit::Share,
             Self::StandbyNodes | Self::FalseDeaths => Unit::Nodes,
             Self::FalseAlarms => Unit::PerMinute,
-            Self::Messages | Self::MessagesPerNode => Unit::PerSecond,
+            Self::Messages | Self::MessagesPerNode | Self::BusiestNode => Unit::PerSecond,
             Self::TotalMessages => Unit::Messages,
             Self::Bytes => Unit::BytesPerSecond,
         }
@@ -118,6 +122,12 @@ impl Measure {
     /// Returns whether the measure counts live nodes that are wrongly declared dead.
     pub(crate) fn counts_mistakes(self) -> bool {
         matches!(self, Self::FalseAlarms | Self::BelievedDead)
+    }
+
+    /// Returns whether the measure counts something that goes wrong, rather than a delay or a use of resources.
+    pub(crate) fn is_harm(self) -> bool {
+        // Every share is one of failures, such as missed nodes or stale reads.
+        self.unit() == Unit::Share || matches!(self, Self::FalseAlarms | Self::FalseDeaths | Self::OutageTime)
     }
 
     /// Returns the action that the measure requires, or `None` if it has a value in every run.
@@ -136,6 +146,7 @@ impl Measure {
             | Self::StandbyNodes
             | Self::Messages
             | Self::MessagesPerNode
+            | Self::BusiestNode
             | Self::Bytes => None,
         }
     }

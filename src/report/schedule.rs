@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// An experiment that “What if” can offer. `docs/what-if.md` describes each.
+/// An experiment that “What if” can offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -42,6 +42,8 @@ pub enum Schedule {
     ConcurrentWrites,
     /// Restart the nodes at the fast pace of the protocol's [`RollingRestart`](super::RollingRestart).
     RollingRestart,
+    /// Like `PauseCrash`, but pause the last node, and crash node 1, which is a master.
+    PauseCrashMaster,
 }
 
 /// How many nodes the fault of a [`Schedule`] hits.
@@ -56,4 +58,6 @@ pub enum Victims {
     /// Half as many nodes as the smaller of the two setting values being compared, rounded up. At that value, this
     /// leaves no majority.
     HalfOfSmallerValue,
+    /// Two nodes, which leave some keys without a majority of three replicas.
+    Two,
 }

@@ -7,12 +7,15 @@ use serde::Serialize;
 ///
 /// A protocol may declare a setting more than once, for different [`Action`]s. The declaration for a run's latest
 /// action applies, or else the first. Undeclared settings use the declarations for `nodes`.
+///
+/// A declaration for `protocol` names what sets the protocol apart from others. A comparison with another protocol
+/// adds its measures to the usual ones, and uses its experiment.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct TradeOff {
-    /// The name of the setting, which can also be `nodes` or `topology`.
+    /// The name of the setting, which can also be `nodes`, `topology` or `protocol`.
     pub setting: &'static str,
-    /// The two or three measures that the setting affects. The first is the main one.
+    /// The few measures that the setting affects. The first is the main one.
     pub impacts: &'static [Impact],
     /// The value beyond which the setting has no further effect.
     pub cap: Option<Cap>,
@@ -52,6 +55,8 @@ pub struct Impact {
     pub reason: Option<Reason>,
     /// A value of the setting for which the measure would only show a simplification in the model.
     pub(crate) unmodeled_value: Option<&'static str>,
+    /// See [`Asked::is_hidden`](crate::lab::what_if::Asked::is_hidden).
+    pub(crate) is_hidden: bool,
 }
 
 /// Whether a measure is a setting's benefit or its cost.
@@ -134,12 +139,12 @@ impl TradeOff {
 impl Impact {
     /// Declares a benefit of a setting.
     pub const fn gain(measure: Measure, trend: Trend) -> Self {
-        Self { measure, role: Role::Gain, trend, reason: None, unmodeled_value: None }
+        Self { measure, role: Role::Gain, trend, reason: None, unmodeled_value: None, is_hidden: false }
     }
 
     /// Declares a cost of a setting.
     pub const fn cost(measure: Measure, trend: Trend) -> Self {
-        Self { measure, role: Role::Cost, trend, reason: None, unmodeled_value: None }
+        Self { measure, role: Role::Cost, trend, reason: None, unmodeled_value: None, is_hidden: false }
     }
 
     /// Gives the reason for runs in which the measure stays about the same.
@@ -150,6 +155,11 @@ impl Impact {
     /// Leaves the measure out of any comparison with this value of the setting.
     pub(crate) const fn except_for(self, value: &'static str) -> Self {
         Self { unmodeled_value: Some(value), ..self }
+    }
+
+    /// Keeps the measure for the command line, but leaves it out of the page's answer.
+    pub(crate) const fn hidden(self) -> Self {
+        Self { is_hidden: true, ..self }
     }
 }
 
@@ -173,9 +183,13 @@ pub(crate) mod common {
         "latency",
         &[Impact::cost(SpreadTime, Rises).unless(Reason::TimersDominate), Impact::cost(Missed, Rises)],
     );
+    /// The classroom preset has another stop rule outside a mesh, which changes the traffic more than the shape does.
     pub const SPREAD_TOPOLOGY: TradeOff = TradeOff::new(
         "topology",
-        &[Impact::gain(SpreadTime, Ranked(DIAMETERS)), Impact::cost(Messages, Varies).unless(Reason::SameSchedule)],
+        &[
+            Impact::gain(SpreadTime, Ranked(DIAMETERS)),
+            Impact::cost(Messages, Varies).unless(Reason::SameSchedule).hidden(),
+        ],
     );
     /// The default trade-offs, for a protocol that declares none.
     pub const SPREAD: &[TradeOff] = &[SPREAD_NODES, SPREAD_LOSS, SPREAD_LATENCY, SPREAD_TOPOLOGY];

@@ -218,7 +218,15 @@ export type Asked = {
   /** The explanation to show if the measure turns out about the same. */
   reason: Reason | null,
   /** Whether nodes are cut off or paused, so that only the largest connected group is measured. */
-  is_largest_group: boolean, };
+  is_largest_group: boolean,
+  /** Whether the measured fault is a pause or a partition that a later command ends. */
+  fault_ends: boolean,
+  /** Whether the measure counts something that goes wrong. An answer must not leave out that it got worse. */
+  is_harm: boolean,
+  /** Whether the measure is a harm that the protocol declares only for other settings. It matters only if it changes. */
+  is_extra: boolean,
+  /** Whether the page leaves the measure out, because it would mislead about this change. */
+  is_hidden: boolean, };
 
 /** What a node knows about a crash, leave or return, in cases where its [`NodeAnswer`] alone would be misleading. */
 export type Awareness = "unaware" | "presumes" | "partial" | "verifying";
@@ -1142,6 +1150,15 @@ export type Known = {
   /** The number of remaining retransmissions, if the protocol counts them. */
   left: number | null, };
 
+/** The first command that falls within a measured time. */
+export type LaterCommand = {
+  /** The command's time, in microseconds. */
+  at: number,
+  /** The command as the setup has it. */
+  command: string,
+  /** The number of runs in which any command falls within the measured time. */
+  runs: number, };
+
 /** How to arrange a graph. */
 export type Layout = "mesh" | "ring" | "line" | "star" | "grid" | "force" | "tree" | "hash-ring" | "layers";
 
@@ -1331,7 +1348,7 @@ export type Mark = {
 export type MarkKind = "suspect" | "dead" | "alive" | "false-positive" | "peak";
 
 /** A quantity that “What if” compares. Less is better in all of them. */
-export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths" | "messages-per-node" | "total-messages";
+export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths" | "messages-per-node" | "total-messages" | "busiest-node";
 
 /** Whether a measure is a setting's benefit or its cost. */
 export type MeasureRole = "gain" | "cost";
@@ -1812,6 +1829,15 @@ export type Overwrite = {
   /** The timestamp of the write that was missed. */
   missed_timestamp: number, };
 
+/** Both runs of a change, with the setting's own experiment as their only commands. */
+export type OwnExperiment = {
+  /** The run with the old value. */
+  before: Setup,
+  /** The run with the new value. */
+  after: Setup,
+  /** The experiment, with every setting that it has changed. `None` if the measures need no command. */
+  offer: Offer | null, };
+
 /** A change at a node that was caused by its own timer or a lost connection, rather than by a message. */
 export type OwnFinding = { node: NodeId, at: number,
   /** When a later change at the node replaces this one. */
@@ -1903,7 +1929,7 @@ export type ProtocolEntry = {
 
 /** What to measure for a change. */
 export type Question = {
-  /** One to four measures. The first is the setting's main effect. */
+  /** The measures. The first is the setting's main effect. */
   measures: Array<Asked>,
   /** The ids of `measures`, with the measurement periods to use for both the old and the new value. */
   scope: Scope,
@@ -1913,7 +1939,9 @@ export type Question = {
    * An experiment that shows the setting's purpose, if the run is measurable but tests something else. It is worth
    * showing if [`Offer::is_needed`] returns `true`.
    */
-  suggestion: Offer | null, };
+  suggestion: Offer | null,
+  /** The setting's cap, if the old or the new value is above it. */
+  cap: ValueCap | null, };
 
 /** The kind of action whose effect is tracked. */
 export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair" | "set";
@@ -2175,8 +2203,8 @@ export type Sample = {
   /** The limits of the simulator that have changed the run. */
   limits: Array<Limit>, };
 
-/** An experiment that “What if” can offer. `docs/what-if.md` describes each. */
-export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition" | "concurrent-writes" | "rolling-restart";
+/** An experiment that “What if” can offer. */
+export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition" | "concurrent-writes" | "rolling-restart" | "pause-crash-master";
 
 /** What to measure, and for how long. Use the same scope for both setups of a comparison. */
 export type Scope = {
@@ -2805,6 +2833,13 @@ export type Understood = { product: string, label: string, basis: Basis, lines: 
 
 /** Why cutting a link changes nothing. */
 export type UnusedLink = "not-neighbors" | "not-hub" | "node-down" | "partitioned";
+
+/** The highest value of a setting that takes effect. */
+export type ValueCap = {
+  /** The value that a higher one acts like. */
+  limit: number,
+  /** The name of the setting that imposes the limit, which can also be `nodes`. */
+  by: string, };
 
 /** A vertex of a graph, which represents a node, a hash, a version or a key. */
 export type Vertex = {

@@ -91,7 +91,7 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
         Measure::StaleReads | Measure::FailedRequests | Measure::RequestLatency => requests::meter(measure, model),
         Measure::MessagesPerNode => messages_per_node(span),
         Measure::TotalMessages => Box::new(move |run, before| total_messages(span, run, before)),
-        Measure::FalseAlarms | Measure::Messages | Measure::Bytes => {
+        Measure::FalseAlarms | Measure::Messages | Measure::Bytes | Measure::BusiestNode => {
             let is_lossless = model.is_lossless();
             Box::new(move |run, before| rate(measure, span, is_lossless, run, before))
         }
@@ -278,8 +278,8 @@ fn messages_per_node(span: Span) -> Meter {
     })
 }
 
-/// Measures messages, bytes or false alarms over time. Traffic grows as an update spreads, so its window is extended by
-/// whole rounds for as long as the spread lasts.
+/// Measures traffic or false alarms over time. Traffic grows as an update spreads, so its window is extended by whole
+/// rounds for as long as the spread lasts.
 fn rate(measure: Measure, span: Span, is_lossless: bool, run: &dyn Trial, before: &Counters) -> Next {
     if measure == Measure::FalseAlarms && run.census().is_none() {
         return Next::Done(Measured::none(Reason::Unsupported));
@@ -291,14 +291,15 @@ fn rate(measure: Measure, span: Span, is_lossless: bool, run: &dyn Trial, before
     }
     let covered = run.now().since(span.from) + Duration::from_micros(1);
     let (now, per_second) = (Counters::of(run.tally()), |count: u64| count as f64 / covered.seconds());
-    let traffic = Measured::value(per_second(match measure {
-        Measure::Messages => now.sent - before.sent,
-        Measure::Bytes => now.bytes - before.bytes,
+    let traffic = Measured::value(match measure {
+        Measure::Messages => per_second(now.sent - before.sent),
+        Measure::Bytes => per_second(now.bytes - before.bytes),
+        Measure::BusiestNode => run.tally().peak_load.as_ref().map_or(0, |load| load.peak).into(),
         _ => {
             let rate = Measured::value(per_second(60 * (now.false_alarms - before.false_alarms)));
             return Next::Done(rate.zero_because(Some(why_no_false_alarms(run, is_lossless))));
         }
-    }));
+    });
     if run.tally().all_know() || run.has_spread_ended() {
         return Next::Done(traffic);
     }

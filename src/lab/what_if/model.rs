@@ -30,6 +30,10 @@ pub struct Model {
     pub(super) horizon: Duration,
     /// The generated experiment that `commands` ends with, if it ends with one.
     pub(super) offered: Option<Offered>,
+    /// The cluster size that shows the protocol's mechanism, or 0 if it is unknown.
+    pub(crate) usual_nodes: u32,
+    /// The action to measure if the commands contain none, and the protocol has a choice.
+    pub(crate) preferred_action: Option<Action>,
     start: Start,
 }
 
@@ -49,6 +53,8 @@ pub fn model<P: Protocol>(settings: Settings, mut commands: Vec<Timed>) -> Resul
         silence: protocol.silence(),
         detection: DetectionTime::of(reporter, &final_settings),
         offered: None,
+        usual_nodes: 0,
+        preferred_action: None,
         horizon: P::horizon(&final_settings).unwrap_or_default(),
         start: |settings, commands| Ok(Box::new(Simulation::<P, TrialObserver>::new(settings, commands)?)),
         settings,
@@ -118,6 +124,14 @@ impl Model {
         self.clients.is_some_and(|clients| clients.read == own.deed || clients.is_write(&own.deed))
     }
 
+    /// Returns whether any command is a client's read.
+    pub(super) fn has_reads(&self) -> bool {
+        self.commands.iter().any(|timed| match timed.command.decode() {
+            Operation::Own(own) => self.clients.is_some_and(|clients| clients.read == own.deed),
+            _ => false,
+        })
+    }
+
     /// Returns whether the nodes stop passing an update on, so that it may miss some of them for good.
     pub(super) fn can_die_out(&self) -> bool {
         let mut impacts = self.trade_offs.iter().flat_map(|trade_off| trade_off.impacts);
@@ -133,6 +147,13 @@ impl Model {
     pub(super) fn silences_live_nodes(&self) -> bool {
         let silences = |command: &Command| cuts_off(command) || matches!(command.decode(), Operation::Cut(_));
         self.commands.iter().any(|timed| silences(&timed.command))
+    }
+
+    /// Returns whether the last fault is a pause or a partition, and a later command ends such a fault.
+    pub(super) fn does_last_fault_end(&self) -> bool {
+        let Some(start) = self.start_of(Action::Crash) else { return false };
+        let ends = self.times_when(|command| matches!(command.decode(), Operation::Thaw(_) | Operation::Heal));
+        !self.times_of(Action::Crash).contains(&start) && ends.last().is_some_and(|end| *end >= start)
     }
 
     /// Returns whether every message between live nodes is delivered.
@@ -193,6 +214,28 @@ impl Model {
         times.last().copied()
     }
 
+    /// Returns the time from which a measure is taken, or `None` if it needs no action or the scenario lacks it.
+    pub(super) fn measured_from(&self, measure: Measure) -> Option<Instant> {
+        match measure {
+            Measure::OutageTime => {
+                self.times_when(|command| cuts_off(command) || matches!(command, Command::Kill(_))).first().copied()
+            }
+            Measure::OutOfDateTime => self.start_of(Action::Requests).and(self.last_write_or_repair()),
+            _ => self.start_of(measure.action()?),
+        }
+    }
+
+    /// Returns the start of the window over which the rates among `measures` are taken.
+    pub(super) fn window_start(&self, measures: &[Measure]) -> Instant {
+        // Any command can cause false alarms, not only the action that is measured.
+        if measures.iter().any(|measure| measure.counts_mistakes()) {
+            return self.commanded().0;
+        }
+        let requests = measures.contains(&Measure::OutOfDateTime).then(|| self.start_of(Action::Requests));
+        let starts = measures.iter().filter_map(|measure| self.measured_from(*measure));
+        starts.chain(requests.flatten()).min().unwrap_or_default()
+    }
+
     /// Returns the time from which an action is measured, or `None` if the scenario lacks it.
     pub(super) fn start_of(&self, action: Action) -> Option<Instant> {
         let times = self.times_of(action);
@@ -215,6 +258,7 @@ pub(crate) trait Trial: Cluster {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;
     fn awaits_commands(&self) -> bool;
+    fn count_peak_load(&mut self, start: Instant);
     fn retains(&self, node: NodeId, write: Update) -> Option<bool>;
 }
 
@@ -235,6 +279,10 @@ impl<P: Protocol> Trial for Simulation<P, TrialObserver> {
 
     fn awaits_commands(&self) -> bool {
         self.awaits_commands()
+    }
+
+    fn count_peak_load(&mut self, start: Instant) {
+        self.count_peak_load(start);
     }
 
     fn retains(&self, node: NodeId, write: Update) -> Option<bool> {

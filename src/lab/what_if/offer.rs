@@ -10,6 +10,7 @@ use crate::settings::Setup;
 use crate::sim::command::{Command, Selection, Timed};
 use crate::sim::interval;
 use crate::time::{Duration, Instant};
+use crate::topology::Shape;
 use serde::Serialize;
 
 /// The delay between a run's last command, or its start, and the offered schedule.
@@ -84,6 +85,19 @@ pub struct Accepted {
     pub dropped: Vec<String>,
 }
 
+/// Both runs of a change, with the setting's own experiment as their only commands.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct OwnExperiment {
+    /// The run with the old value.
+    pub before: Setup,
+    /// The run with the new value.
+    pub after: Setup,
+    /// The experiment, with every setting that it has changed. `None` if the measures need no command.
+    pub offer: Option<Offer>,
+}
+
 impl Offer {
     /// Returns whether this suggestion is worth showing. `comparison` is the result for its `shows` measure without it.
     pub fn is_needed(&self, comparison: &Comparison) -> bool {
@@ -119,27 +133,34 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
     let victims = match trade_off.victims {
         _ if !adds_fault => 1,
         Victims::One => 1,
+        Victims::Two => 2,
         Victims::SmallerValue => smaller.clamp(1, MAX_VICTIMS),
         Victims::HalfOfSmallerValue => smaller.div_ceil(2).clamp(1, MAX_VICTIMS),
     };
     let needs_storm = adds_fault && trade_off.schedule == Some(Schedule::RollingRestart);
     let storm = after.rolling_restart.filter(|_| needs_storm).map(|restart| restart.storm);
+    // If the user's commands are kept, they may name any node.
+    let keeps_commands = is_required && !after.own_commands().is_empty();
+    // In a tiny cluster, the crash would leave too few nodes to vote, or to raise false alarms about one another.
+    let for_crash = if action == Action::Crash { before.usual_nodes.max(after.usual_nodes) } else { 0 };
+    let has_custom_graph = models.iter().any(|model| matches!(model.settings.shape, Shape::Lists(_)));
     let nodes = match schedule {
         _ if !adds_fault || setting == "nodes" => current,
+        // Further nodes would have no neighbors.
+        _ if has_custom_graph && action == Action::Crash => current,
         Schedule::CrashSeries => current.max(MIN_SERIES_NODES).max(3 * (larger + 1)),
         Schedule::Requests => current,
         Schedule::RollingRestart => storm.map_or(current, |storm| current.max(storm.nodes)),
         _ if action == Action::Requests => {
             let needs_several = schedule == Schedule::WriteCrashRead && victims > 1;
             let limit = if needs_several { MAX_STORE_NODES_FOR_SEVERAL } else { MAX_STORE_NODES };
-            // If the user's commands are kept, do not shrink the cluster, because they may name any node.
-            let keeps_commands = is_required && !after.own_commands().is_empty();
             // The surviving nodes must be able to hold every replica.
             let needed = larger + if schedule == Schedule::WriteCrashRead { victims } else { 0 };
             (if keeps_commands { current } else { current.min(limit) }).max(2 * victims + 1).max(needed)
         }
-        _ if is_required => current,
-        _ => current.max(trade_off.suggested_nodes),
+        _ if keeps_commands => current,
+        _ if is_required => current.max(for_crash),
+        _ => current.max(for_crash).max(trade_off.suggested_nodes),
     };
     let victims = if schedule == Schedule::CrashSeries { (nodes / 3).min(MAX_VICTIMS) } else { victims.min(nodes) };
     let mut others = if adds_fault { trade_off.other_settings.to_vec() } else { Vec::new() };
@@ -154,7 +175,8 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         schedule,
         victims: if has_victims && schedule != Schedule::Requests { victims } else { 0 },
         loss: schedules::loss(schedule).map(|percent| f64::from(percent) / 100.0),
-        pause: (schedule == Schedule::PauseCrash).then(|| timing(models).pause.micros()),
+        pause: matches!(schedule, Schedule::PauseCrash | Schedule::PauseCrashMaster)
+            .then(|| timing(models).pause.micros()),
         settings: resized.into_iter().chain(changed_settings(&others, larger, after)).collect(),
         shows: shown_measure(&trade_off, &measures, models),
         lacks_fault: !is_required && lacks_crashes(schedule, victims, after),
@@ -206,7 +228,8 @@ impl Plan {
         Accepted { before, after, start: start.micros(), dropped: dropped.map(ToString::to_string).collect() }
     }
 
-    fn sets(&self, name: &str) -> bool {
+    /// Returns whether the offer changes this setting.
+    pub fn sets(&self, name: &str) -> bool {
         self.offer.settings.iter().any(|setting| setting.name == name)
     }
 }
@@ -268,7 +291,7 @@ fn shown_measure(trade_off: &TradeOff, measures: &[Asked], models: [&Model; 2]) 
     let is_brief = trade_off.schedule == Some(Schedule::BriefPartition);
     let reads_are_fresh = models.iter().all(|model| why_fresh(model) == Some(Reason::QuorumsOverlap))
         || is_brief && measures.iter().any(|asked| asked.reason == Some(Reason::AlreadyOverlap));
-    let mistakes = measures.iter().find(|asked| asked.id.counts_mistakes());
+    let mistakes = measures.iter().find(|asked| asked.id.counts_mistakes() && !asked.is_extra);
     let cost = measures.iter().find(|asked| trade_off.suggested_nodes > 0 && asked.role == Role::Cost);
     let declared = trade_off.impacts.iter().map(|impact| impact.measure);
     let mut movable = declared.filter(|id| measures.iter().any(|asked| asked.id == *id));

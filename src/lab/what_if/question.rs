@@ -23,7 +23,7 @@ const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Question {
-    /// One to four measures. The first is the setting's main effect.
+    /// The measures. The first is the setting's main effect.
     pub measures: Vec<Asked>,
     /// The ids of `measures`, with the measurement periods to use for both the old and the new value.
     pub scope: Scope,
@@ -32,6 +32,19 @@ pub struct Question {
     /// An experiment that shows the setting's purpose, if the run is measurable but tests something else. It is worth
     /// showing if [`Offer::is_needed`] returns `true`.
     pub suggestion: Option<Offer>,
+    /// The setting's cap, if the old or the new value is above it.
+    pub cap: Option<ValueCap>,
+}
+
+/// The highest value of a setting that takes effect.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ValueCap {
+    /// The value that a higher one acts like.
+    pub limit: f64,
+    /// The name of the setting that imposes the limit, which can also be `nodes`.
+    pub by: &'static str,
 }
 
 /// One measure of a [`Question`].
@@ -51,6 +64,14 @@ pub struct Asked {
     pub reason: Option<Reason>,
     /// Whether nodes are cut off or paused, so that only the largest connected group is measured.
     pub is_largest_group: bool,
+    /// Whether the measured fault is a pause or a partition that a later command ends.
+    pub fault_ends: bool,
+    /// Whether the measure counts something that goes wrong. An answer must not leave out that it got worse.
+    pub is_harm: bool,
+    /// Whether the measure is a harm that the protocol declares only for other settings. It matters only if it changes.
+    pub is_extra: bool,
+    /// Whether the page leaves the measure out, because it would mislead about this change.
+    pub is_hidden: bool,
 }
 
 /// The direction of a change.
@@ -67,21 +88,39 @@ pub enum Direction {
 /// Returns what to measure for a change of `setting` from the scenario `before` to the scenario `after`.
 pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
     let measures = measures(before, after, setting);
-    let scope = scope(measures.iter().map(|asked| asked.id).collect(), [before, after]);
+    // A longer window for an extra harm would change the rates.
+    let declared = measures.iter().filter(|asked| !asked.is_extra).map(|asked| asked.id).collect();
+    let scope = Scope { measures: ids(&measures), ..scope(declared, [before, after]) };
     let (offer, suggestion) = match plan(before, after, setting) {
         Some(plan) if plan.is_required => (Some(plan.offer), None),
         plan => (None, plan.map(|plan| plan.offer)),
     };
-    Question { measures, scope, offer, suggestion }
+    let is_exceeded = |cap: &ValueCap| [before, after].iter().any(|model| magnitude(model, setting) > Some(cap.limit));
+    let cap = setting_trade_off(before, after, setting).and_then(|trade_off| cap_of(trade_off, after));
+    Question { measures, scope, offer, suggestion, cap: cap.filter(is_exceeded) }
+}
+
+/// Returns the trade-off whose experiment shows a change of `setting`.
+pub(super) fn declaration(before: &Model, after: &Model, setting: &str) -> Option<&'static TradeOff> {
+    let of_protocols = || protocol_trade_offs(before, after).max_by_key(|trade_off| trade_off.schedule.is_some());
+    setting_trade_off(before, after, setting).or_else(of_protocols)
 }
 
 /// Returns the trade-off that the protocol declares for `setting`, unless the protocol itself is being changed.
-pub(super) fn declaration(before: &Model, after: &Model, setting: &str) -> Option<&'static TradeOff> {
-    choose(after, setting).filter(|_| before.settings.protocol == after.settings.protocol)
+fn setting_trade_off(before: &Model, after: &Model, setting: &str) -> Option<&'static TradeOff> {
+    choose(after, setting).filter(|_| before.settings.protocol == after.settings.protocol && setting != "protocol")
+}
+
+/// If the protocol is being changed, returns what both declare about themselves for the action that is measured.
+fn protocol_trade_offs(before: &Model, after: &Model) -> impl Iterator<Item = &'static TradeOff> {
+    let is_changed = before.settings.protocol != after.settings.protocol;
+    let action = choose(before, "nodes").and_then(TradeOff::action);
+    let declared = before.trade_offs.iter().chain(after.trade_offs);
+    declared.filter(move |trade_off| is_changed && trade_off.setting == "protocol" && trade_off.action() == action)
 }
 
 pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Asked> {
-    let declared = declaration(before, after, setting);
+    let declared = setting_trade_off(before, after, setting);
     // Without a declared trade-off, as when the protocol changes, use the old protocol's measures for cluster size.
     let impacts = declared.or_else(|| choose(before, "nodes")).map_or(&[][..], |trade_off| trade_off.impacts);
     let ask = |impact: &Impact| match declared {
@@ -115,6 +154,19 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     if setting == "fanout" && has_rate && is_spread && has_total(before) && has_total(after) {
         measures.push(asked(Measure::TotalMessages, Role::Cost));
     }
+    // These come after the rows that the command line has always printed. `adapt` may have cut off the load.
+    let own = declared.into_iter().chain(protocol_trade_offs(before, after)).flat_map(|trade_off| trade_off.impacts);
+    measures.retain(|asked| asked.id != Measure::BusiestNode);
+    for impact in own {
+        match measures.iter_mut().find(|asked| asked.id == impact.measure) {
+            Some(asked) => asked.is_hidden |= impact.is_hidden,
+            // `adapt` has chosen how to time a spread.
+            None if impact.measure == Measure::SpreadTime => {}
+            None if declared.is_none() || impact.measure == Measure::BusiestNode => measures.push(ask(impact)),
+            None => {}
+        }
+    }
+    add_harms(&mut measures, [before, after]);
     let overlaps = |model: &Model| model.is_sloppy && model.clients.is_some_and(|clients| clients.quorums_overlap);
     for asked in &mut measures {
         if asked.id == Measure::StaleReads && overlaps(before) && overlaps(after) {
@@ -125,8 +177,53 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
             Measure::OutageTime => after.commands.iter().any(|timed| cuts_off(&timed.command)),
             _ => false,
         };
+        asked.fault_ends = asked.is_largest_group && after.does_last_fault_end();
     }
     measures
+}
+
+/// Appends each harm that both protocols declare for any setting, if the measured action can cause it.
+fn add_harms(measures: &mut Vec<Asked>, models: [&Model; 2]) {
+    let action = measures.iter().find_map(|asked| asked.id.action());
+    let mistakes = if models.into_iter().any(keeps_nodes_dead) { Measure::BelievedDead } else { Measure::FalseAlarms };
+    for harm in [Measure::FailedRequests, Measure::StaleReads, Measure::OutageTime, mistakes] {
+        let is_alike = |id: Measure| id == harm || id.counts_mistakes() && harm.counts_mistakes();
+        let asked_ids = ids(measures);
+        let applies = |model: &Model| {
+            let mut declared = model.trade_offs.iter().flat_map(|trade_off| trade_off.impacts);
+            // All rates share one window, which must start where it would without the harm.
+            let keeps_window =
+                model.window_start(&asked_ids) == model.window_start(&[&asked_ids[..], &[harm]].concat());
+            declared.any(|impact| is_alike(impact.measure)) && can_cause(model, action, harm) && keeps_window
+        };
+        if !asked_ids.iter().copied().any(is_alike) && models.into_iter().all(applies) {
+            measures.push(Asked { is_extra: true, ..asked(harm, Role::Cost) });
+        }
+    }
+}
+
+/// Returns whether a run in which `action` is measured can cause a harm.
+fn can_cause(model: &Model, action: Option<Action>, harm: Measure) -> bool {
+    match harm {
+        Measure::StaleReads => action == harm.action() && model.has_reads(),
+        // A rolling restart has its own count of mistakes, and it is no mistake to give up on a node that stays silent.
+        Measure::FalseAlarms | Measure::BelievedDead => {
+            action != Some(Action::RollingRestart) && (!model.silences_live_nodes() || model.does_last_fault_end())
+        }
+        _ => action == harm.action(),
+    }
+}
+
+fn ids(measures: &[Asked]) -> Vec<Measure> {
+    measures.iter().map(|asked| asked.id).collect()
+}
+
+/// Returns the action to measure for a change: `wanted` if both protocols support it, or else the first that they do.
+pub fn shared_action(models: [&Model; 2], wanted: Option<Action>) -> Option<Action> {
+    let actions =
+        |model: &Model| model.trade_offs.iter().filter(|one| one.setting == "nodes").filter_map(TradeOff::action);
+    let is_shared = |action: &Action| models.iter().all(|model| actions(model).any(|own| own == *action));
+    wanted.into_iter().chain(actions(models[0])).find(is_shared)
 }
 
 /// Returns whether the protocol of `other` can be measured in the same way as that of `model`, which has the same commands.
@@ -138,13 +235,29 @@ pub fn suits(model: &Model, other: &Model) -> bool {
 }
 
 fn asked(id: Measure, role: Role) -> Asked {
-    Asked { id, role, unit: id.unit(), expected: None, reason: None, is_largest_group: false }
+    Asked {
+        id,
+        role,
+        unit: id.unit(),
+        expected: None,
+        reason: None,
+        is_largest_group: false,
+        fault_ends: false,
+        is_harm: id.is_harm(),
+        is_extra: false,
+        is_hidden: false,
+    }
 }
 
-/// Returns the setting's declared trade-off that matches the run's latest action, or else its first one.
+/// Returns the setting's declared trade-off that matches the run's latest action, or else the preferred
+/// action, or else its first one.
 fn choose(model: &Model, setting: &str) -> Option<&'static TradeOff> {
     let declared = model.trade_offs.iter().filter(|trade_off| trade_off.setting == setting);
-    declared.rev().max_by_key(|trade_off| trade_off.action().and_then(|action| last_done(model, action)))
+    let rank = |action: Option<Action>| {
+        let is_preferred = action.is_some() && action == model.preferred_action;
+        (action.and_then(|action| last_done(model, action)), is_preferred)
+    };
+    declared.rev().max_by_key(|trade_off| rank(trade_off.action()))
 }
 
 fn last_done(model: &Model, action: Action) -> Option<Instant> {
@@ -207,11 +320,20 @@ fn expected(trend: Trend, setting: &str, before: &Model, after: &Model) -> Optio
 }
 
 fn is_capped(trade_off: &TradeOff, model: &Model) -> bool {
-    let limit = trade_off.cap.and_then(|cap| match cap {
-        Cap::Peers => Some(f64::from(model.settings.nodes - 1)),
-        Cap::Setting(name) => magnitude(model, name),
-    });
-    limit.is_some() && magnitude(model, trade_off.setting) >= limit
+    cap_of(trade_off, model).is_some_and(|cap| magnitude(model, trade_off.setting) >= Some(cap.limit))
+}
+
+fn cap_of(trade_off: &TradeOff, model: &Model) -> Option<ValueCap> {
+    match trade_off.cap? {
+        Cap::Peers => Some(ValueCap { limit: f64::from(model.settings.nodes - 1), by: "nodes" }),
+        Cap::Setting(by) => {
+            let limit = magnitude(model, by)?;
+            // The other setting may be above its own cap, as when there are more replicas than nodes.
+            let other = choose(model, by).filter(|other| other.cap == Some(Cap::Setting("nodes")) && by != "nodes");
+            let lower = other.and_then(|other| cap_of(other, model)).filter(|cap| cap.limit < limit);
+            Some(lower.unwrap_or(ValueCap { limit, by }))
+        }
+    }
 }
 
 /// Returns a setting's value as a number that orders it among its other values.
@@ -239,7 +361,6 @@ fn typical(latency: Latency) -> Duration {
     }
 }
 
-#[cfg(feature = "cli")]
 impl Model {
     /// Returns the scope that What if would give these measures in this scenario.
     pub(crate) fn scope(&self, measures: Vec<Measure>) -> Scope {
@@ -248,6 +369,7 @@ impl Model {
 
     /// Returns when to stop waiting for an outcome of this scenario: one horizon after its last command or restart.
     /// `cap` is the run's [time limit](crate::lab::Plan::cap).
+    #[cfg(feature = "cli")]
     pub(crate) fn deadline(&self, cap: Option<Duration>) -> crate::time::Instant {
         // A rolling restart can take days, so follow it only as far as the run itself goes.
         let cap = cap.unwrap_or(interval(&self.settings) * crate::lab::CAP_ROUNDS);
@@ -256,6 +378,9 @@ impl Model {
     }
 }
 
+/// Returns the window that rates cover and the horizon for outcomes, which are the same for both models.
+///
+/// A window for false verdicts extends past the last command or restart, because they come only after a timeout.
 fn scope(measures: Vec<Measure>, models: [&Model; 2]) -> Scope {
     let longest = |length: fn(&Model) -> Duration| length(models[0]).max(length(models[1]));
     let (timeout, round) = (longest(|model| model.detection.timeout), longest(|model| interval(&model.settings)));

@@ -2,11 +2,10 @@
 
 use super::comparison::MIN_PAIRS;
 use super::meters::{self, Meter, Next, Span};
-use super::model::{Model, Trial, cuts_off};
+use super::model::{Model, Trial};
 use super::{MAX_PAIRS, Measured, Sample, Scope};
 use crate::knob::Problem;
 use crate::report::{Action, Measure, Reason};
-use crate::sim::command::Command;
 use crate::time::{Duration, Instant};
 
 /// A run is aborted after this many events, so that it cannot delay the next comparison for minutes.
@@ -49,6 +48,9 @@ struct Pending {
 pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem> {
     let mut run = Budgeted { run: model.start(seed)?, events: 0, idle_looks: 0 };
     let (mut results, mut pending) = set_up(model, scope)?;
+    if let Some(load) = pending.iter().find(|one| scope.measures[one.position] == Measure::BusiestNode) {
+        run.run.count_peak_load(load.from);
+    }
     let start = pending.iter().map(|one| one.from).min().unwrap_or_default();
     // Traffic that the command at `start` causes counts too, so the counters are read just before it.
     let mut before = meters::Counters::default();
@@ -111,23 +113,7 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
         _ => Err(Problem::new(name, format!("The {name} must be more than zero and at most 100 years."))),
     };
     let (window, horizon) = (length("window", scope.window)?, length("horizon", scope.horizon)?);
-    let (first_command, last_command) = model.commanded();
-    let start_of = |measure: Measure| match measure {
-        Measure::OutageTime => {
-            model.times_when(|command| cuts_off(command) || matches!(command, Command::Kill(_))).first().copied()
-        }
-        Measure::OutOfDateTime => model.start_of(Action::Requests).and(model.last_write_or_repair()),
-        _ => model.start_of(measure.action()?),
-    };
-    // Any command can cause false alarms, not only the action that is measured.
-    let window_start = match scope.measures.iter().any(|measure| measure.counts_mistakes()) {
-        true => first_command,
-        false => {
-            let requests = scope.measures.contains(&Measure::OutOfDateTime).then(|| model.start_of(Action::Requests));
-            let starts = scope.measures.iter().filter_map(|measure| start_of(*measure));
-            starts.chain(requests.flatten()).min().unwrap_or_default()
-        }
-    };
+    let (last_command, window_start) = (model.commanded().1, model.window_start(&scope.measures));
     let (mut results, mut pending) = (Vec::new(), Vec::new());
     for (position, measure) in scope.measures.iter().enumerate() {
         results.push(Measured::none(match measure.action() {
@@ -135,7 +121,7 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
             Some(Action::Requests) => Reason::NoRequests,
             _ => Reason::NoUpdate,
         }));
-        if let Some(from) = measure.action().map_or(Some(window_start), |_| start_of(*measure)) {
+        if let Some(from) = measure.action().map_or(Some(window_start), |_| model.measured_from(*measure)) {
             let meter =
                 meters::new(*measure, Span { from, window, last_command, deadline: last_command + horizon }, model);
             pending.push(Pending { position, meter, from, due: from, watches_events: false, is_provisional: false });

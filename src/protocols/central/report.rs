@@ -4,8 +4,8 @@ use super::{Central, Message, listing};
 use crate::kit::cards;
 use crate::kit::table::Keys;
 use crate::protocol::{NodeId, Reporter};
-use crate::report::Measure::{Bytes, Messages, SpreadTime};
-use crate::report::Trend::{Falls, Rises};
+use crate::report::Measure::{BusiestNode, Bytes, Messages, SpreadTime};
+use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Impact, Reason, Row, TradeOff, common};
 use crate::settings::Settings;
@@ -19,6 +19,11 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,
     TradeOff::new("interval", &[Impact::gain(SpreadTime, Rises), Impact::cost(Bytes, Falls)]),
+    // The server takes part in every exchange, so its load matters more than the cluster's total.
+    TradeOff::new(
+        "protocol",
+        &[Impact::gain(SpreadTime, Varies), Impact::cost(Messages, Varies).hidden(), Impact::cost(BusiestNode, Varies)],
+    ),
 ];
 
 impl Reporter<Self> for Central {

@@ -14,7 +14,7 @@ use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::Listing;
 use crate::report::{
     Card, ClientRequest, Clients, Clocks, Fact, Holding, Item, Merkle, Placement, Progress, Quorums, Row, Schedule,
-    Section, TradeOff, Version, common, short_hash,
+    Section, TradeOff, Version, Victims, common, short_hash,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -26,7 +26,8 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::sloppy_replicas("n"),
     common::sloppy_quorum("r", "n"),
     common::sloppy_quorum("w", "n"),
-    TradeOff::new("hinted-handoff", common::REPAIR).under(Schedule::CrashWriteRestart),
+    // Hints also let other nodes accept a write. With one node down, two of three replicas are enough without them.
+    TradeOff::new("hinted-handoff", common::REPAIR).under(Schedule::CrashWriteRestart).hitting(Victims::Two),
     TradeOff::new("read-repair", common::REPAIR)
         .under(Schedule::CrashWriteRestartRead)
         .with_settings(&[("hinted-handoff", "false")]),

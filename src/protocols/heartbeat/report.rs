@@ -2,7 +2,7 @@
 
 use super::{Beat, Heartbeat, Node, listing};
 use crate::protocol::{NodeId, Reporter, Update};
-use crate::report::Measure::{BelievedDead, Bytes, DetectionTime};
+use crate::report::Measure::{BelievedDead, Bytes, DetectionTime, Messages};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
@@ -26,6 +26,9 @@ const TRADE_OFFS: &[TradeOff] = &[
         ],
     )
     .under(Schedule::LossCrash),
+    // The traffic grows with the square of the cluster's size, which a few nodes do not show.
+    TradeOff::new("protocol", &[Impact::gain(DetectionTime, Varies), Impact::cost(Messages, Varies)])
+        .suggesting_nodes(20),
     common::SPREAD_NODES,
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,

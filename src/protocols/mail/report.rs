@@ -4,7 +4,7 @@ use super::{Mail, Message, Replica, listing};
 use crate::kit::cards;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{LastDelivery, Messages, Missed};
-use crate::report::Trend::{Falls, Flat, Rises};
+use crate::report::Trend::{Falls, Flat, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Merkle, Reason, Schedule, TradeOff, common};
 use crate::settings::Settings;
@@ -16,6 +16,8 @@ const TRADE_OFFS: &[TradeOff] = &[
     TradeOff::new("latency", &[Impact::cost(LastDelivery, Rises), Impact::cost(Missed, Flat)]),
     TradeOff::new("anti-entropy", &[Impact::gain(Missed, Falls), Impact::cost(Messages, Rises)])
         .under(Schedule::LossUpdate),
+    // Direct mail is the fastest and the cheapest as long as no message is lost.
+    TradeOff::new("protocol", &[Impact::cost(Missed, Varies)]).under(Schedule::LossUpdate),
 ];
 
 impl Reporter<Self> for Mail {

@@ -31,9 +31,14 @@ const TRADE_OFFS: &[TradeOff] = &[
         .under(Schedule::CrashSeries),
     TradeOff::new(
         "node-timeout",
-        &[Impact::gain(DetectionTime, Rises), Impact::cost(FalseAlarms, Falls), Impact::cost(Messages, Falls)],
+        &[
+            Impact::gain(OutageTime, Rises),
+            Impact::gain(DetectionTime, Rises),
+            Impact::cost(FalseAlarms, Falls),
+            Impact::cost(Messages, Falls),
+        ],
     )
-    .under(Schedule::PauseCrash),
+    .under(Schedule::PauseCrashMaster),
 ];
 
 impl Reporter<Self> for Redis {

@@ -7,7 +7,7 @@ use crate::kit::repair;
 use crate::kit::table::Keys;
 use crate::kit::writes;
 use crate::protocol::{NodeId, Reporter, Update};
-use crate::report::Measure::{Messages, SpreadTime};
+use crate::report::Measure::{BusiestNode, Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
 use crate::report::listing::Listing;
 use crate::report::{
@@ -21,9 +21,12 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,
     common::SPREAD_TOPOLOGY,
-    TradeOff::new("fanout", &[Impact::gain(SpreadTime, Falls), Impact::cost(Messages, Rises)])
-        .capped_at(Cap::Peers)
-        .suggesting_nodes(20),
+    // A higher fanout sends the same messages in a shorter burst, which the average rate over a window does not show.
+    TradeOff::new(
+        "fanout",
+        &[Impact::gain(SpreadTime, Falls), Impact::cost(Messages, Rises).hidden(), Impact::cost(BusiestNode, Rises)],
+    )
+    .capped_at(Cap::Peers),
     TradeOff::new(
         "mode",
         &[Impact::gain(SpreadTime, Ranked(common::MODES)), Impact::cost(Messages, Ranked(&["push", "push-pull"]))],

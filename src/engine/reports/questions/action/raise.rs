@@ -215,6 +215,8 @@ fn own_action(world: &dyn World, before: &Before, own: &Own, is_refused: bool) -
     Some((action, nodes))
 }
 
+/// Chooses the condition to track after an action. An outage comes first, then data that a node has missed, and then
+/// membership. If none applies, this tracks the average or the latest update.
 fn topic(
     world: &dyn World,
     before: &Before,
