@@ -10,6 +10,7 @@
  * @property {Partial<import('./stage/repertoire.js').Additions>} [stage]  More of what a stage can show.
  * @property {() => Promise<void>} [prepare]  Loads what the first picture needs.
  * @property {() => void} [opened]  Another run is on screen.
+ * @property {() => void} [experimentChanged]  `navigation.experiment` has another state.
  * @property {() => void} [started]  The page has opened its first run.
  * @property {() => void} [acted]  The user has triggered an action on the run or its picture.
  * @property {(elapsedMs: number) => void} [frame]  With every animation frame. Frames stop while nothing changes: see ui/frame-loop.js.

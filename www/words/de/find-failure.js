@@ -14,7 +14,7 @@ export const findFailureActions = {
   findFailure: ['Fehler finden', 'einen kurzen Lauf suchen, der eine Zusage dieses Protokolls bricht'],
   startSearch: ['Suchen', 'zufällige Abläufe mit diesen Störungen ausprobieren'],
   cancelSearch: ['Abbrechen', 'die Suche beenden'],
-  leaveFailure: ['Zu meinem Lauf', 'zu dem Lauf zurückkehren, von dem die Suche ausging'],
+  keepFailure: ['Lauf behalten', 'mit diesem Lauf statt des eigenen weitermachen'],
   closeSearch: ['Schließen', '„Fehler finden“ schließen'],
 };
 

@@ -14,7 +14,7 @@ export const findFailureActions = {
   findFailure: ['Find a failure', 'search for a short run that breaks a promise of this protocol'],
   startSearch: ['Search', 'try random schedules of these faults'],
   cancelSearch: ['Cancel', 'stop the search'],
-  leaveFailure: ['Back to my run', 'return to the run from which the search started'],
+  keepFailure: ['Keep this run', 'go on with this run instead of your own'],
   closeSearch: ['Close', 'close Find a failure'],
 };
 

@@ -16,7 +16,7 @@ export const findFailureActions = {
   findFailure: ['Buscar un fallo', 'buscar una ejecución corta que rompa una garantía de este protocolo'],
   startSearch: ['Buscar', 'probar secuencias aleatorias de estas averías'],
   cancelSearch: ['Cancelar', 'detener la búsqueda'],
-  leaveFailure: ['A mi ejecución', 'volver a la ejecución de la que partió la búsqueda'],
+  keepFailure: ['Conservar esta ejecución', 'seguir con esta ejecución en lugar de la tuya'],
   closeSearch: ['Cerrar', 'cerrar «Buscar un fallo»'],
 };
 
