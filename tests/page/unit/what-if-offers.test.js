@@ -1,72 +1,59 @@
-// The page says what an offer will do, plays just that, and offers the fault that a hasty setting would pay for.
+// The page says what a setting's own experiment does, and plays just that.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
 import { anyField } from '../../../www/tools/workbench/what-if/controls.js';
-import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
-import { offerText, suggestionOf } from '../../../www/tools/workbench/what-if/offers.js';
-import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
 import { sweepOf } from '../../../www/tools/workbench/what-if/sweep.js';
 import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';
-import { loadEngine } from '../lessons/engine.js';
+import { appOf, ask, client, glue, measured, opened, prepare } from '../what-if/ask.js';
 import { answerHandover, worker } from '../what-if/lab.js';
 
-const glue = await loadEngine();
-const catalog = glue.catalog();
-const requests = whatIfRequests(() => glue);
-const client = { ask: async (name, ...args) => requests[name](...args) };
-const pool = { sizeBesideStage: 1, ask: (_signal, ...request) => client.ask(...request) };
-const appOf = (setup) => ({ catalog, setup, protocol: catalog.protocols.find(({ name }) => name === setup.protocol) });
-
-async function measured({ before, after }, name) {
-  const measurement = new Measurement(after, before);
-  await measurement.run(name, { pool, cache: new SampleCache(), signal: new AbortController().signal });
-  return measurement;
-}
-
-const changeOf = (scenario, name, value) =>
-  requests.prepareChange(glue.parse_scenario(`gossip 5\n${scenario.replaceAll('; ', '\n')}\n`), name, value);
-const accepted = ({ before, after }, name) => requests.acceptOffer(before, after, name);
-const captionFor = (measurement) => captionOf('x', findingsOf(measurement), suggestionOf(measurement)?.missing);
+const textsOf = ({ commands }) => commands.map((command) => readAct(command).text);
 
 test('a partition is not called a crash', async () => {
-  const change = changeOf('protocol redis; nodes 6; at 2s partition 1 | 2-6', 'node-timeout', '5s');
-  assert.match(captionFor(await measured(change, 'node-timeout')), /^With x, the fault is noticed sooner/);
+  const split = glue.parse_scenario('gossip 8; protocol redis; nodes 6; at 2s partition 1 | 2-6');
+  const measurement = await measured(glue.change(split, 'node-timeout', '5s'), 'node-timeout');
+  assert.match(captionOf('x', findingsOf(measurement)), /the fault is noticed sooner/);
 });
 
-test('no suspicion does not look free: the page offers loss, and then shows the false alarms', async () => {
-  const change = changeOf('protocol swim; nodes 6; at 2s kill 3', 'suspicion', 'false');
-  const own = await measured(change, 'suspicion');
-  assert.equal(captionFor(own), 'With x, the crash is detected sooner. This run cannot show the cost.');
-  assert.equal(offerText(appOf(change.after), suggestionOf(own).offer), 'Lose 30% of packets, then crash a node');
-
-  const offered = accepted(change, 'suspicion');
-  const played = offered.after.commands.map((command) => readAct(command).text.replace(/^kill \d+$/, 'kill'));
+test('no suspicion does not look free: its experiment loses packets, which shows the false alarms', async () => {
+  const { change, experiment, caption } = await ask(opened('swim'), 'suspicion', 'false', 'crash');
+  assert.equal(experiment, 'Lose 30% of packets, then crash a node');
+  const played = textsOf(change.after).map((text) => text.replace(/^kill \d+$/, 'kill'));
   assert.deepEqual(played, ['set loss 30%', 'set loss 0', 'kill']);
-  const answer = await measured(offered, 'suspicion');
-  assert.equal(captionFor(answer), 'With x, the crash is detected sooner, but there are more false alarms.');
-  assert.equal(suggestionOf(answer), undefined);
+  assert.equal(caption, 'With x, the crash is detected sooner, but there are more false alarms.');
 });
 
 test('a setting without a cost in the model says what the model leaves out', async () => {
-  const change = changeOf('protocol riak; nodes 8', 'handoff-outbound', 'false');
-  assert.match(
-    captionFor(await measured(accepted(change, 'handoff-outbound'), 'handoff-outbound')),
-    /leaves out .* disk/,
-  );
+  assert.match((await ask(opened('riak'), 'handoff-outbound', 'false')).caption, /leaves out .* disk/);
 });
 
-test('an offer that changes the size says so', () => {
-  const { before, after } = changeOf('protocol redis; nodes 6', 'replicas', '3');
-  const { offer } = glue.question(before, after, 'replicas');
-  assert.equal(offerText(appOf(after), offer), 'With 12 nodes, crash 4 nodes, one after another');
-  assert.equal(Number(accepted({ before, after }, 'replicas').after.nodes), 12);
+test('an experiment that changes the size says so', async () => {
+  const { change, experiment } = await ask(opened('redis'), 'replicas', '3');
+  assert.equal(experiment, 'With 12 nodes, crash 4 nodes, one after another');
+  assert.deepEqual([change.before.nodes, change.after.nodes].map(Number), [12, 12]);
+});
+
+test('a lone update is pizza with every seed, where a protocol’s updates are words', async () => {
+  for (const change of [
+    ['fanout', '2'],
+    ['protocol', 'mail'],
+  ]) {
+    const { before, after } = await prepare(opened('rumor'), ...change);
+    for (const setup of [before, after, glue.with_seed(after, 7)]) assert.ok(textsOf(setup).includes('inject 1 pizza'));
+  }
+  const { after } = await prepare(opened('consul'), 'loss', '10%', 'update');
+  assert.deepEqual(glue.check(after), []);
+});
+
+test('a value that the engine refuses has its reason, and no runs', async () => {
+  assert.deepEqual(Object.keys(await prepare(opened('rumor'), 'loss', '120%')), ['problem']);
 });
 
 test('where keys vary with the seed, a shared link and All values repeat the figures of the panel', async () => {
   const name = 'replication-factor';
-  const answer = await measured(accepted(changeOf('protocol cassandra; nodes 6', name, '1'), name), name);
+  const answer = await measured(await prepare(opened('cassandra'), name, '1'), name);
   const { setup, question, after } = answer;
   assert.ok(new Set(after.map(({ results }) => results[0].value)).size > 1, 'the seeds test several placements');
 
@@ -77,7 +64,7 @@ test('where keys vary with the seed, a shared link and All values repeat the fig
 });
 
 test('All values takes its rates over the same time as the panel, however long the other timeouts are', async () => {
-  const offered = accepted(changeOf('protocol heartbeat; nodes 4', 'timeout', '2s'), 'timeout');
+  const offered = await prepare(opened('heartbeat'), 'timeout', '2s');
   await expectSameInLab(await measured(offered, 'timeout'), 'timeout', { before: '5s', after: '2s' });
 });
 

@@ -45,9 +45,9 @@ export async function answersTo(glue, steps, seeds) {
       return samples;
     });
     const comparisons = requests.compare(...sides);
-    for (const [index, finding] of findingsOf(measurement).entries()) {
+    for (const finding of findingsOf(measurement)) {
       const { asked, comparison: shown } = finding;
-      const reference = comparisons[index];
+      const reference = comparisons[scope.measures.indexOf(asked.id)];
       answers.push({ control, change: `${from} → ${to}`, asked, shown, reason: reasonText(finding), reference });
     }
   }
@@ -94,8 +94,10 @@ export const contradictions = (answers) =>
  * @param {Answer[]} answers Of whole controls.
  */
 export function unexplained(answers) {
-  // The load per node and the total are there to show that they can stay constant.
-  const declared = answers.filter(({ asked }) => !['messages-per-node', 'total-messages'].includes(asked.id));
+  // The load per node and the total are there to show that they can stay constant, and an extra harm is shown only
+  // if it moves.
+  const isConstant = ({ id }) => ['messages-per-node', 'total-messages'].includes(id);
+  const declared = answers.filter(({ asked }) => !isConstant(asked) && !asked.is_extra);
   const groups = groupBy(declared, ({ control, asked }) => `${control}: ${asked.id}`);
   const isInert = (/** @type {Answer[]} */ group) =>
     !group.some(({ shown }) => isClaim(shown)) && group.some(({ reason }) => !reason);

@@ -16,7 +16,7 @@ import { controlsOf } from '../../../www/tools/workbench/what-if/controls.js';
 
 /** Beyond this size, the page promises only single runs. */
 const MAX_NODES = 100;
-/** The default network causes no false alarms, so settings that cost them are also stepped with this loss. */
+/** Settings that cost false alarms are also stepped after this loss was kept. */
 const HEAVY_LOSS = '30%';
 
 /**
@@ -36,8 +36,9 @@ export function stepsOf(glue, protocol) {
   return controlsOf(catalog, setup).flatMap((field) => {
     const steps = stepsOfField(glue, setup, field, `${protocol} ${field.name}`);
     const [{ before, after }] = steps;
-    const costsAlarms = glue.question(before, after, field.name).scope.measures.includes('false-alarms');
-    if (!costsAlarms) return steps;
+    const { measures } = glue.question(before, after, field.name);
+    const costsAlarms = measures.some(({ id, is_extra: isExtra }) => id === 'false-alarms' && !isExtra);
+    if (!costsAlarms || field.name === 'loss') return steps;
     const lossy = glue.with_setting(setup, 'loss', HEAVY_LOSS);
     return [...steps, ...stepsOfField(glue, lossy, field, `${protocol} at ${HEAVY_LOSS} loss, ${field.name}`)];
   });
@@ -58,9 +59,7 @@ function stepsOfField(glue, setup, { name, value, values, steps }, control) {
   const pairs = steps ? outward(value, others) : others.map((other) => [value, other]);
   return pairs.map(([from, to]) => {
     const sides = [from, to].map((one) => glue.with_setting(setup, name, one));
-    const { before, after } = glue.question(...sides, name).offer
-      ? glue.accept_offer(...sides, name)
-      : { before: sides[0], after: sides[1] };
+    const { before, after } = glue.own_experiment(...sides, name);
     return { control, setting: name, from, to, before, after };
   });
 }

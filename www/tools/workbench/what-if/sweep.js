@@ -1,6 +1,8 @@
 /** “All values”: the changed setting as a sweep for the lab, with this run's commands and measures. */
 import { typicalAmount } from '../values.js';
 import { mainValues, UNLIMITED } from './controls.js';
+import { hasChanged } from './relevance.js';
+import { findingsOf } from './wording.js';
 
 /** @import { Field } from '../settings.js' */
 
@@ -14,14 +16,15 @@ const MAX_NODES = 100;
  * @param {Field} field
  * @returns {Promise<import('../../lab/types.js').Handover>}
  */
-export async function sweepOf(client, { setup, seeds, comparisons }, question, field) {
+export async function sweepOf(client, measurement, question, field) {
+  const { setup, seeds } = measurement;
   const { name } = field;
   const { values, scope } = await client.ask('sweepable', setup, name, valuesOf(field), question.scope);
   const list = values.join(', ');
   const axes =
     name === 'nodes' ? { knob: '', values: '', nodes: list } : { knob: name, values: list, nodes: String(setup.nodes) };
   // The lab opens on a measure that the change has moved.
-  const measure = scope.measures.find((_, i) => ['more', 'less'].includes(comparisons?.[i].verdict ?? ''));
+  const measure = findingsOf(measurement).find(hasChanged)?.asked.id;
   return { run: setup, plan: { ...axes, runs: seeds, scope, measure } };
 }
 
