@@ -25,29 +25,26 @@ const isNot =
 
 const HAS_TIMERS = { clock: isNot('rounds', 'sweep') };
 const REPAIRS = { 'anti-entropy': is('on') };
-const SUSPECTS = { detector: isNot('plain'), suspicion: is('on') };
-const LIFEGUARD = { detector: is('lifeguard') };
 
 /**
  * Settings that have an effect only under certain values of others. A protocol without the other one always uses them.
+ * A setting belongs here only if it otherwise leaves every run exactly the same, which lab-charts.test.js checks.
  * @type {[string[], Record<string, (value: string) => boolean>][]}
  */
-const CONDITIONS = [
+export const CONDITIONS = [
   [['k'], { stop: isNot('never') }],
   [['feedback'], { stop: is('counter', 'coin') }],
   [['reset'], { stop: is('counter') }],
   [['latency', 'duplication'], HAS_TIMERS],
   [['zone-latency'], { ...HAS_TIMERS, zones: isNot('1') }],
-  [['repair-interval', 'repair-mode', 'compare', 'budget', 'order', 'push-pull-interval'], REPAIRS],
+  [['repair-interval', 'repair-mode', 'compare', 'budget', 'order'], REPAIRS],
   [['merkle-fanout', 'merkle-depth'], { ...REPAIRS, compare: is('merkle') }],
   [['grace'], { merge: is('tombstones') }],
   [['timeout'], { detector: is('timeout') }],
   [['phi-threshold'], { detector: isNot('timeout') }],
-  [['suspicion-mult'], SUSPECTS],
-  [['confirmations', 'suspicion-max-mult', 'buddy'], { ...SUSPECTS, ...LIFEGUARD }],
-  [['health', 'awareness-max'], LIFEGUARD],
+  [['confirmations', 'suspicion-max-mult', 'buddy', 'health', 'awareness-max'], { detector: is('lifeguard') }],
   [['indirect-checks'], { indirect: is('on') }],
-  [['gossip-interval', 'gossip-nodes'], { gossip: is('on') }],
+  [['gossip-nodes'], { gossip: is('on') }],
   [['replicas'], { masters: is('0') }],
 ];
 
