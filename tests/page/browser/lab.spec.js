@@ -291,3 +291,72 @@ test('axe finds nothing serious in the Lab, and what is absurd is refused at its
   await field(page, say.measure).selectOption('Convergence time');
   await refused(say.until[0], 'quite', /quiet/);
 });
+
+/** Opens the Lab on SWIM's question about false alarms. */
+async function openFalseAlarms(page) {
+  await openRun(page, 'protocol swim\nnodes 6');
+  await expect(status(page)).toContainText(/\d/);
+  await page.keyboard.press('q');
+  await button(page, say.ready.falseAlarms).click();
+  await expect(headline(page)).toContainText('false alarms');
+}
+
+test('editing the commands keeps the chosen measure, and a pause that ends is no failure', async ({ page }) => {
+  await openRun(page, 'protocol consul\nnodes 8');
+  await expect(status(page)).toContainText(/\d/);
+  await page.keyboard.press('q');
+  await button(page, say.ready.falseAlarms).click();
+  await expect(headline(page)).toContainText('false alarms');
+  await field(page, say.vary).selectOption('probe-interval');
+  await field(page, say.values).fill('1s, 5s');
+  await field(page, say.sizes[0]).fill('8');
+  await lab(page).getByText(say.options).click();
+  await field(page, say.actionsField[0]).fill('10s pause 5\n20s resume 5');
+  await button(page, say.run).click();
+  await expect(headline(page)).toContainText(/probe interval 5.s/);
+  await expect(field(page, say.measure)).toHaveValue('false-alarms');
+  // Probes every second suspect the node and give up on it within the pause; a suspicion of 4 × 5 s outlasts it.
+  await expect(headline(page)).toHaveText(
+    /^There are [1-9][\d.]* false alarms .* 1.s, and 0 with probe interval 5.s\.$/,
+  );
+  await field(page, say.measure).selectOption('detection-time');
+  await expect(headline(page)).toContainText(words.whatIf.whyNone['fault-ended']);
+  await expect(lab(page).locator('.lab-output')).not.toContainText(/failure|crash/);
+});
+
+test('a list reads numbers as the page writes them, and asks where a comma is ambiguous', async ({ page }) => {
+  await open(page, 'nodes 25');
+  await field(page, say.sizes[0]).fill('1,500');
+  await button(page, say.run).click();
+  await expect(field(page, say.sizes[0])).toHaveAccessibleDescription(/“1,500” is ambiguous/);
+  await field(page, say.sizes[0]).fill('10,100,1000');
+  await field(page, say.values).fill('2');
+  await button(page, say.run).click();
+  await expect(lab(page).locator('code')).toContainText('--nodes 10,100,1000 --seed 1 --runs 20 --set fanout=2 ');
+
+  await page.goto('index.html?protocol=rumor&nodes=25&lang=de');
+  await expect(status(page)).toContainText(/\d/);
+  await page.keyboard.press('q');
+  const dialog = page.getByRole('dialog');
+  const germanField = (label) => dialog.getByLabel(label, { exact: true });
+  await expect(dialog.locator('code')).toContainText('fanout');
+  await germanField(german.lab.vary).selectOption('loss');
+  await germanField(german.lab.values).fill('0,1%, 0,5%, 1%');
+  await germanField(german.lab.sizes[0]).fill('25');
+  await dialog.getByRole('button', { name: german.lab.run }).click();
+  await expect(dialog.locator('code')).toContainText('--set loss=0.1%,0.5%,1% ');
+  await expect(dialog.getByRole('status')).toContainText(/0,[15].?%/);
+});
+
+for (const [width, height] of [
+  [800, 600],
+  [1093, 500],
+  [390, 844],
+]) {
+  test(`the answer and the whole chart are in view at ${width}×${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await openFalseAlarms(page);
+    await expect(headline(page)).toBeInViewport({ ratio: 0.99 });
+    await expect(lab(page).getByRole('img')).toBeInViewport({ ratio: 0.99 });
+  });
+}

@@ -3,6 +3,7 @@ import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
+import { CONDITIONS } from '../../../www/tools/lab/relevance.js';
 import { experimentOf } from '../../../www/tools/lab/wording.js';
 import { app, open } from '../app/app.js';
 import { answer, glue, plan, questionsFor, runAfter } from '../what-if/lab.js';
@@ -58,7 +59,7 @@ test('without a stop rule, the chart says so and names no k', async () => {
   const question = await firstQuestion('rumor', { stop: 'never' }, { nodes: '1000', knob: 'loss', values: '0%, 10%' });
   assert.equal(
     await captionOf(question),
-    'Rumor mongering, 1,000 nodes, nodes never stop, synchronous rounds. One update at node 1.',
+    'Push gossip, 1,000 nodes, nodes never stop, synchronous rounds. One update at node 1.',
   );
 });
 
@@ -77,10 +78,9 @@ const CONDITIONAL = [
   ['anti-entropy', { grace: '1s' }, {}, { merge: 'tombstones' }],
   ['heartbeats', { timeout: '9s' }, { detector: 'normal' }, {}],
   ['heartbeats', { 'phi-threshold': '3' }, {}, { detector: 'normal' }],
-  ['swim', { 'suspicion-mult': '9' }, { detector: 'plain' }, {}],
-  ['swim', { 'suspicion-mult': '9' }, { suspicion: 'false' }, {}],
+  ['swim', { 'awareness-max': '2' }, { detector: 'plain' }, {}],
   ['swim', { 'indirect-checks': '1' }, { indirect: 'false' }, {}],
-  ['swim', { 'gossip-interval': '1s' }, { gossip: 'false' }, {}],
+  ['swim', { 'gossip-nodes': '1' }, { gossip: 'false' }, {}],
   ['redis', { replicas: '2' }, { masters: '3' }, {}],
 ];
 
@@ -100,4 +100,55 @@ test('a setting applies if a command switches it on, or at only some points', as
   const commands = ['0s inject 1', '1s anti-entropy on'];
   assert.match(await captionOf({ ...question, setup: { ...question.setup, commands } }), /interval 2 s/);
   assert.match(await captionOf({ ...question, knob: 'stop', values: 'never, coin' }), /, k 3/);
+});
+
+/** Faults under which members are suspected, wrongly declared dead, and repaired. */
+const ROUGH_RUN = {
+  ...{ nodes: 9, seed: 1, topology: 'mesh' },
+  commands: ['1s inject 1', '2s kill 3', '3s partition 1-4 | 5-9', '25s heal', '26s restart 3', '27s inject 2'],
+};
+
+/** Returns a setting's values to try: all of a choice or a switch, and otherwise some on both sides of the default. */
+function valuesOf({ kind, choices, range }) {
+  if (kind === 'choice') return choices;
+  if (kind === 'int') return ['1', '2', '3'].filter((value) => Number(value) >= range[0]);
+  return { switch: ['false', 'true'], share: ['50%'] }[kind] ?? ['1700ms'];
+}
+
+test('a setting that a chart leaves out changes no metric of a rough run, in any protocol', () => {
+  for (const { name: protocol, knobs } of glue.catalog().protocols.filter(({ name }) => SYSTEMS.includes(name))) {
+    const settingsNamed = (names) =>
+      knobs.filter(({ name }) => names.includes(name)).flatMap((knob) => valuesOf(knob).map((one) => [knob.name, one]));
+    const metricsWith = (...settings) =>
+      glue.trials({ ...ROUGH_RUN, protocol, knobs: { loss: '25%', ...Object.fromEntries(settings) } }, '60s', 1, 2);
+    for (const [names, conditions] of CONDITIONS) {
+      const unmet = settingsNamed(Object.keys(conditions)).filter(([name, value]) => !conditions[name](value));
+      for (const condition of unmet) {
+        const expected = metricsWith(condition);
+        for (const setting of settingsNamed(names)) {
+          assert.deepEqual(metricsWith(condition, setting), expected, `${protocol}: ${setting} with ${condition}`);
+        }
+      }
+    }
+  }
+});
+
+test('SWIM’s chart names the suspicion timeout without suspicion too, because a push-pull can start one', async () => {
+  const question = await firstQuestion('swim', { suspicion: 'false', 'suspicion-mult': '8' });
+  assert.match(await captionOf(question), /suspicion multiplier 8/);
+});
+
+test('a chart names a late command that changes a setting, and when a metric is read', async () => {
+  const question = await firstQuestion('rumor');
+  const commands = [...Array.from({ length: 7 }, (_, i) => `${i}s inject 1`), '8s set loss 50%'];
+  const caption = await captionOf({ ...question, setup: { ...question.setup, commands } });
+  assert.match(caption, /inject 1 at 5 s, set loss 50% at 8 s, and 1 more\.$/);
+  assert.match((await answer({ ...question, measure: 'metric:residue', until: '3s' })).method, /Run until: 3 s\./);
+});
+
+test('a chart keeps the protocol’s label unless all of its runs follow one rule', async () => {
+  const question = await firstQuestion('rumor', { stop: 'never', mode: 'pull' });
+  assert.match(await captionOf(question), /^Pull gossip, /);
+  assert.match(await captionOf({ ...question, knob: 'mode', values: 'push, pull' }), /^Rumor mongering, /);
+  assert.match(await captionOf({ ...question, knob: 'stop', values: 'never, coin' }), /^Rumor mongering, /);
 });

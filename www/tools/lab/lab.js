@@ -50,7 +50,7 @@ export class Lab {
   constructor(app, dialog) {
     this.#app = app;
     this.#dialog = dialog;
-    this.#form = new Form(app.catalog.metrics, {
+    this.#form = new Form(app.catalog, {
       submit: () => this.#submit(),
       chooseMeasure: (id) => this.#chooseMeasure(id),
       chooseAxis: () => this.#show(),

@@ -56,15 +56,13 @@ export const labRequests = (glue) => ({
 
   /**
    * Returns a run with the action that What if would offer for it, if it lacks one to measure, and What if's measures.
-   * `own` has the commands before that action.
    * @param {Setup} setup
    */
   measurableRun(setup) {
     const { offer } = glue().question(setup, setup, 'nodes');
     const run = offer ? glue().accept_offer(setup, setup, 'nodes').after : setup;
     const { measures, scope } = glue().question(run, run, 'nodes');
-    const own = run.commands.slice(0, run.commands.length - (offer?.commands.length ?? 0));
-    return { setup: run, added: offer?.id, own, scope, measures: offeredBy(measures).map(({ id }) => id) };
+    return { setup: run, added: offer?.id, scope, measures: offeredBy(measures).map(({ id }) => id) };
   },
 });
 

@@ -66,7 +66,6 @@ export class Result {
     this.#metrics = metrics;
     this.shown = question.measure;
     if (question.measure.startsWith(METRIC_PREFIX)) return;
-    // Edited commands may no longer suit the chosen measure.
     const wanted = question.measures ?? [question.measure];
     const suited = wanted.flatMap((id) => offered.find((asked) => asked.id === id)?.id ?? []);
     this.scope = {

@@ -24,6 +24,13 @@ export function shownValue(value, zero) {
   return zero && specialZero([zero], zero.setting, value) ? zeroText(zero, readableRange) : value;
 }
 
+/**
+ * Returns a setting's value with the language's decimal mark. A version, or a distribution's arguments, keep their points.
+ * @param {string} value
+ * @param {string} [kind] That of the setting.
+ */
+export const localized = (value, kind) => (kind === 'choice' || value.includes('(') ? value : value.replace(/(?<=\d)\.(?=\d)/g, decimal(0.5, 1)[1]));
+
 /** @param {string} value */
 export const readableRange = (value) => readable(value).replace('..', '–');
 
@@ -60,7 +67,7 @@ export function pictureOf(points, { knob, zero, log, y }) {
   /** @type {Map<string, Line>} */
   const lines = new Map();
   points.forEach(({ cell, median, summary, expected, losses }) => {
-    const value = bySize && knob ? shownValue(chosen(cell, knob.name), zero) : '';
+    const value = bySize && knob ? localized(shownValue(chosen(cell, knob.name), zero), knob.kind) : '';
     const label = value && knob && knob.name !== 'topology' ? `${knob.label} ${value}` : value;
     const line = lines.get(label) ?? { label, value, dots: [] };
     line.dots.push({ x: xs[values.indexOf(chosen(cell, along.name))], median: median?.value ?? null, summary, expected, losses });

@@ -1,7 +1,7 @@
 /** A sweep as a table: every point in numbers. */
 import { el } from '../../ui/dom.js';
 import { count, words } from '../../words/words.js';
-import { chosen, figure, shownValue } from './results.js';
+import { chosen, figure, localized, shownValue } from './results.js';
 
 /**
  * @param {import('./types.js').Reading} reading
@@ -17,7 +17,7 @@ export function tableOf({ result, points }, { knob, title }) {
     const numbers = [median?.value, summary?.p5, summary?.p95, summary?.mean].map(figure);
     const runs = came === results.length ? count(came) : words.number.of(came, results.length);
     const theory = [figure(expected?.value), ...(leading ? [figure(expected?.leading)] : [])];
-    return [count(Number(chosen(cell, 'nodes'))), ...(knob ? [shownValue(chosen(cell, knob.name), zero)] : []), ...numbers, runs, ...theory];
+    return [count(Number(chosen(cell, 'nodes'))), ...(knob ? [localized(shownValue(chosen(cell, knob.name), zero), knob.kind)] : []), ...numbers, runs, ...theory];
   });
   return el('table', {},
     el('caption', {}, title),

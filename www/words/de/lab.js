@@ -43,6 +43,7 @@ export const lab = {
       'estimate-time': (amount) => `braucht eine auf 1 % genaue Schätzung ${amount}`,
       'estimate-error': (amount) => `beträgt der Schätzfehler ${amount}`,
       'detection-time': (amount) => `dauert die Ausfallerkennung ${amount}`,
+      silence: (amount) => `dauert das Erkennen der stummen Knoten ${amount}`,
       missed: (amount) => `verfehlt das Update ${amount} der Knoten`,
       'false-alarms': (amount) => `gibt es ${amount} ${amount === '1' ? 'Fehlalarm' : 'Fehlalarme'} pro Minute`,
       'request-latency': (amount) => `dauert eine typische Anfrage ${amount}`,
@@ -154,6 +155,9 @@ export const lab = {
   run: 'Los',
   each: (/** @type {string} */ allowed) => `Erlaubt: ${allowed}.`,
   refused: {
+    /** @type {(given: string) => string} */
+    ambiguous: (given) =>
+      `„${given}“ ist mehrdeutig. Setze nach jedem Komma zwischen Werten ein Leerzeichen, und schreibe Zahlen wie 1500 oder 0.5.`,
     runs: (/** @type {number} */ least, /** @type {number} */ most, /** @type {string} */ given) =>
       `Seeds pro Punkt: eine ganze Zahl von ${least} bis ${count(most)}, nicht „${given}“. Auf der Kommandozeile gehen mehr.`,
     seeds: (/** @type {number} */ seed) => `Nach ${seed} gibt es nicht genug Seeds. Beginne mit einem kleineren.`,

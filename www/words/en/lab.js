@@ -55,6 +55,9 @@ export const lab = {
   run: 'Run the sweep',
   cancel: 'Cancel the sweep',
   refused: {
+    /** @type {(given: string) => string} */
+    ambiguous: (given) =>
+      `“${given}” is ambiguous. Put a space after each comma between values, and write numbers as in 1500 or 0.5.`,
     /** @type {(least: number, most: number, given: string) => string} */
     runs: (least, most, given) =>
       `Seeds per point must be a whole number from ${least} to ${count(most)}, not “${given}”. Use the command line for more.`,
@@ -89,6 +92,7 @@ export const lab = {
       'estimate-time': (amount) => `getting within 1% of the average takes ${amount}`,
       'estimate-error': (amount) => `the estimate is off by ${amount}`,
       'detection-time': (amount) => `detecting the failure takes ${amount}`,
+      silence: (amount) => `noticing the silent nodes takes ${amount}`,
       missed: (amount) => `the update misses ${amount} of the nodes`,
       'false-alarms': (amount) =>
         `there ${amount === '1' ? 'is 1 false alarm' : `are ${amount} false alarms`} per minute`,

@@ -47,6 +47,7 @@ export const lab = {
       'estimate-time': (amount) => `estimar el promedio con un error del 1 % lleva ${amount}`,
       'estimate-error': (amount) => `el error de la estimación es ${amount}`,
       'detection-time': (amount) => `detectar el fallo lleva ${amount}`,
+      silence: (amount) => `detectar los nodos que no responden lleva ${amount}`,
       missed: (amount) => `queda sin alcanzar el ${amount} de los nodos`,
       'false-alarms': (amount) => `hay ${amount} ${amount === '1' ? 'falso positivo' : 'falsos positivos'} por minuto`,
       'request-latency': (amount) => `una petición típica tarda ${amount}`,
@@ -159,6 +160,9 @@ export const lab = {
   run: 'Empezar',
   each: (/** @type {string} */ allowed) => `Valores: ${allowed}.`,
   refused: {
+    /** @type {(given: string) => string} */
+    ambiguous: (given) =>
+      `«${given}» es ambiguo. Pon un espacio tras cada coma entre valores y escribe los números como 1500 o 0.5.`,
     runs: (/** @type {number} */ least, /** @type {number} */ most, /** @type {string} */ given) =>
       `Las semillas por punto deben ser un número entero de ${least} a ${count(most)}, no «${given}». La línea de órdenes admite más.`,
     seeds: (/** @type {number} */ seed) => `No quedan suficientes semillas después de ${seed}. Empieza por una menor.`,
