@@ -33,6 +33,30 @@ test('fanout 1 against fanout 5: same start, same actions, one clock @journey', 
   await expect(right(page)).toBeHidden();
 });
 
+test('Compare ends with each time as the large number, and Close stays where it is', async ({ page }) => {
+  await page.addInitScript(() => {
+    window.written = new Set();
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
+      window.written.add(text);
+      fillText.call(this, text, ...rest);
+    };
+  });
+  await openRun(page, 'protocol rumor\nnodes 20\nseed 1\nset clock rounds\nat 0s inject 1 pizza');
+  await page.keyboard.press('v');
+  // Records each box of Close, from the instant at which it appears.
+  await page.locator('.versus-close').evaluate((close) => {
+    window.boxes = new Set();
+    const record = () => close.offsetWidth > 0 && window.boxes.add(JSON.stringify(close.getBoundingClientRect()));
+    new MutationObserver(record).observe(document, { attributes: true, childList: true, subtree: true });
+  });
+  await press(page, words.compare.both);
+  await expectCaption(page, /^Fanout 1: all 20 in \d+\srounds\. Fanout 3: all 20 in \d+\srounds\.$/);
+  // The count has become the label of the time.
+  await expect.poll(() => page.evaluate(() => [...window.written])).toContain('20 of 20 say pizza');
+  expect(await page.evaluate(() => window.boxes.size)).toBe(1);
+});
+
 test('a future that was left stands beside the one that replaced it', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 100\nseed 1\nat 1s inject 1 pizza');
   await expect(status(page)).toContainText('know');

@@ -2,6 +2,8 @@
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { questionOf } from '../../../www/stage/question.js';
+import { differInTime } from '../../../www/tools/compare/ending.js';
 import { varied } from '../../../www/tools/compare/variables.js';
 import { app, caption, frame, open, press } from '../app/app.js';
 import { glue } from '../views/render.js';
@@ -23,7 +25,6 @@ async function captionAt(second) {
   return caption().replaceAll('\u00a0', ' ');
 }
 
-/** Returns a run's result, as its own story words it. */
 const roundsOf = ({ run }) => run.shown.story.lines[0].result.rounds;
 
 test('Compare’s last caption names both sides, and rewinding takes their results back', async () => {
@@ -46,6 +47,7 @@ const ENDINGS = [
   ['swim; nodes 8; at 1s kill 3', 'protocol', 'cassandra', /^SWIM: all 7 marked it dead [^:]+ Cassandra: all 7 /],
   ['swim; nodes 8; at 1s kill 3', 'loss', '40%', /^Packet loss 0%: [^:]+ Packet loss 40%: .* Live nodes .* dead\.$/],
   ['redis; nodes 6; at 1s kill 1,2', 'nodes', '12', /^6 nodes: stuck, no majority\. 12 nodes: node 7 replaced 1, /],
+  ['dynamo; nodes 3; at 1s kill 1; at 2s put 3 item tea', 'w', '3', /\. W = 2: accepted\. W = 3: failed after /],
   ['consul; nodes 6; at 30s ask 5 1', 'seed', '2', /^Looked up web at 5\. Seed 1: on [^:]+ Seed 2: on /],
 ];
 
@@ -64,4 +66,25 @@ test('two branches name their own actions', async () => {
     await captionAt(40),
     /^This branch: Killed node 3 \(all 7 .*\)\. The other branch: Killed node 4 \(all 7 /,
   );
+});
+
+test('the time leads only if both runs have stopped, and nothing else tells them apart', async () => {
+  const leadsAt = async (second) => {
+    await captionAt(second);
+    const { view } = app;
+    const sceneOf = ({ run }) => {
+      const question = questionOf(run.shown, view);
+      return { run, view, question, frame: run.shown, layout: { countRoom: {} } };
+    };
+    return differInTime([app, app.beside].map(sceneOf));
+  };
+  await compare(RUMOR, 'fanout', '3');
+  assert.equal(await leadsAt(40), true);
+  assert.equal(await leadsAt(roundsOf(app.beside) + 1.5), false, 'the left run is still spreading');
+  await compare(RUMOR, 'nodes', '1000');
+  assert.equal(await leadsAt(40), true, 'everyone knows on both sides');
+  await compare(RUMOR, 'fanout', '1');
+  assert.equal(await leadsAt(40), false, 'the results are equal');
+  await compare(`${RUMOR}; set stop sends; set k 20`, 'k', '1');
+  assert.equal(await leadsAt(40), false, 'the counts differ');
 });
