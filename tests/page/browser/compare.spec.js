@@ -107,6 +107,9 @@ test('a comparison that starts while a reloaded one returns has one stage', asyn
   await page.keyboard.press('v');
   await press(page, words.compare.both);
   await expect(right(page)).toBeVisible();
+  // Only a comparison that has had a command outlasts a reload.
+  await page.keyboard.press('k');
+  await expect(page.locator('#top > [data-action=undo]')).toBeVisible();
   const canvases = await page.locator('#twin canvas').count();
   // Holds back the start of every worker but the first.
   await page.addInitScript(() => {

@@ -14,7 +14,7 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
   await press(page, words.top.more);
   await press(page, label('findFailure'));
   for (const kind of ['partition', 'loss', 'pause']) await panel.getByLabel(say.faults[kind]).uncheck();
-  const [search, close] = [await boxOf(page, 'startSearch'), await boxOf(page, 'closeSearch')];
+  const search = await boxOf(page, 'startSearch');
 
   await press(page, label('startSearch'));
   await expect(panel.getByRole('progressbar')).toBeVisible();
@@ -36,9 +36,7 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
   // The run has paused there.
   await expect(panel.locator('[aria-current=true]')).toHaveText(violation);
   await expect(status(page)).toContainText('5 of 5');
-  expect(await boxOf(page, 'closeSearch')).toEqual(close);
-  // A click that was meant for Cancel must not leave the failure.
-  expect((await boxOf(page, 'leaveFailure')).x).toBeGreaterThan(search.x + search.width);
+  await expect(page.locator('#deck [data-action=keepFailure]')).toBeVisible();
 
   await test.step('a link and a reload keep the explanation', async () => {
     const steps = await panel.getByRole('listitem').allTextContents();
@@ -54,13 +52,17 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
     await other.close();
   });
 
-  await press(page, label('leaveFailure'));
+  await press(page, label('closeSearch'));
   await expect(status(page)).toContainText('4 of 5');
+  await press(page, words.top.more);
+  await press(page, label('findFailure'));
   await expect(panel.getByLabel(say.faults.pause)).toBeChecked();
   expect(await boxOf(page, 'startSearch')).toEqual(search);
 });
 
-test('a click in Details opens the search while results still arrive, and Close returns to them', async ({ page }) => {
+test('a click in Details opens the search while results still arrive, and Close returns to the user’s run', async ({
+  page,
+}) => {
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 2');
   await press(page, label('whatIf'));
   await raiseSetting(page, 'loss');
@@ -69,5 +71,6 @@ test('a click in Details opens the search while results still arrive, and Close 
   await expect(page.getByRole('button', { name: label('startSearch'), exact: true })).toBeVisible();
   await expect(page.locator('#stage')).toBeVisible();
   await press(page, label('closeSearch'));
-  await expect(page.locator('#what-if-panel .change .new')).toHaveText('10%');
+  await expect(page.getByRole('button', { name: /^Node 2,/ })).toHaveText(/down/);
+  await expect(page.locator('#title')).not.toContainText('loss');
 });

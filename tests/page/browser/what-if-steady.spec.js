@@ -76,7 +76,7 @@ for (const [system, [query, action]] of Object.entries(SYSTEMS)) {
     await expectSteadyAndWhole(page, 'before the replay');
     await releaseRequests(page, ['prepareChange']);
     await untilHeld(page, 'measure');
-    await expectSteadyAndWhole(page, 'during the replay');
+    await expectSteadyAndWhole(page, 'before the replay’s run is chosen');
     await press(page, words.actions.revealResults[0]);
     await expectSteadyAndWhole(page, 'before the results');
     await releaseRequests(page, ['measure']);

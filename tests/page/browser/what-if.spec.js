@@ -5,7 +5,7 @@ import { skipTime, speedUpClock } from './clock.js';
 import { expect, expectAccessible, linkTo, newProfile, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, settled, stepOf } from './lesson.js';
 import { sample } from './sampling.js';
-import { ANY, patternOf } from './text.js';
+import { patternOf } from './text.js';
 import { chooseSetting, enterSetting, raiseSetting, showResults } from './what-if.js';
 import { pendingRequests, trackRequests } from './workers.js';
 
@@ -22,8 +22,7 @@ const title = (page) => page.locator('#title').getByRole('button');
 const RUMOR = 'nodes 8\nat 0s inject 1 pizza';
 
 async function expectResult(page, setting, previous) {
-  await expect(caption(page)).toHaveText(patternOf(words.whatIf.result(words.whatIf.change(setting, ANY), [ANY], [])));
-  await expect(panel(page).locator('.change .old')).toHaveText(previous);
+  await expect(caption(page)).toContainText(`With ${words.whatIf.change(setting, previous)}`);
   await expect(panel(page).locator('.pairs dd').first()).not.toContainText('?');
 }
 
@@ -67,6 +66,8 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
     await field(page, name).click();
     await page.keyboard.type(`${value}\n`);
     await expectResult(page, setting, previous);
+    await press(page, words.actions.keepSetting[0]);
+    await press(page, WHAT_IF);
   }
   await chooseSetting(page, 'mode');
   await picker(page).getByRole('radio', { name: 'pull', exact: true }).click();
@@ -92,6 +93,8 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await page.keyboard.press('k');
   await press(page, words.lesson.leave);
   await expect(status(page)).toContainText('of 20 ');
+  await expect(title(page)).not.toContainText('Pull');
+  await press(page, WHAT_IF);
   await expect(await chooseSetting(page, 'loss')).toHaveValue('30%');
   await expect(page.locator('html')).toHaveAttribute('data-presenter');
 });
@@ -119,7 +122,8 @@ test('on a phone, two taps on + reach 6 nodes, fanout 3 and 30% loss @journey', 
     await expect(field(page, name)).toHaveValue(value);
   }
   await expect(caption(page)).toContainText('packet loss 30%');
-  await expect(status(page)).toContainText('of 6 ');
+  await expect(status(page)).toContainText('of 4 ');
+  await expect(button(page, words.actions.keepSetting[0])).toBeInViewport({ ratio: 1 });
   await expect(picker(page)).toBeInViewport({ ratio: 1 });
   await expect(panel(page)).toBeInViewport({ ratio: 1 });
   const [stage, results] = [await page.locator('#stage').boundingBox(), await panel(page).boundingBox()];
@@ -185,12 +189,15 @@ test('the remote’s outline reaches the results’ buttons without waiting for 
   await raiseSetting(page, 'fanout');
   await showResults(page);
   const outlined = await page.evaluate(() =>
-    Array.from({ length: 12 }, () => {
+    Array.from({ length: 16 }, () => {
       document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageUp', bubbles: true }));
-      return document.querySelector('#what-if-panel .selected')?.dataset.action;
+      return (
+        document.querySelector('#what-if-panel .selected')?.dataset.action ??
+        document.getElementById('what-if').dataset.selected
+      );
     }),
   );
-  expect(outlined.join()).toContain('keepSetting,resultDetails');
+  expect(outlined.join()).toMatch(/fanout,sideBySide,keepSetting,.*resultDetails/);
 });
 
 test('a screen reader hears the verdict once', async ({ page }) => {
@@ -232,19 +239,22 @@ test('in Present, Workbench opens the workbench, and a click or the remote leave
   }
 });
 
-test('a skipped command is named, a refused value leaves the run alone, and Undo restores it', async ({ page }) => {
+test('a refused value leaves the run alone, Undo restores it, and Keep names a skipped command', async ({ page }) => {
   await openRun(page, `${RUMOR}\nat 0s kill 7`);
   await page.keyboard.press(',');
   await enterSetting(page, 'fanout', '99');
   await expect(picker(page)).toContainText('“99”');
   await expect(status(page)).toContainText(words.status.down(1));
   await enterSetting(page, 'nodes', '5');
-  await expect(picker(page)).toContainText(words.whatIf.skipped(['kill 7'], 0));
+  await expect(status(page)).toContainText('of 5 ');
   await expect(await chooseSetting(page, 'fanout')).toHaveValue('1');
   await expectAccessible(page);
   await press(page, words.actions.undoChange[0]);
   await expect(status(page)).toContainText('of 8 ');
   await expect(status(page)).toContainText(words.status.down(1));
+  await enterSetting(page, 'nodes', '5');
+  await press(page, words.actions.keepSetting[0]);
+  await expect(page.getByRole('alert')).toContainText(words.whatIf.skipped(['kill 7'], 0));
 });
 
 test('by keyboard: a setting’s own experiment, a prediction, the results, the Lab and Compare', async ({ page }) => {
@@ -296,10 +306,11 @@ test('by keyboard: a setting’s own experiment, a prediction, the results, the 
   await page.keyboard.press('Escape');
 
   await pressByKeyboard(actions.sideBySide[0]);
-  await expect(page.locator('.versus.right')).toContainText('60');
+  await expect(page.locator('.versus.right')).toContainText('25');
   await expect(panel(page)).toBeHidden();
-  await press(page, words.notice.close);
-  await expect(dots(page)).toHaveCount(40);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.versus.right')).toBeHidden();
+  await expect(title(page)).toContainText('60');
 });
 
 test('closing What if cancels the runs', async ({ page }) => {
@@ -343,9 +354,7 @@ test('a link that forbids the setting’s experiment has its own commands measur
   await expect(panel(page).locator('.experiment')).toHaveText(words.whatIf.experiment.asWritten);
 });
 
-test('a run that hides the cost offers the fault that shows it, and Undo returns to the user’s run', async ({
-  page,
-}) => {
+test('a setting plays the fault that shows its cost, and Undo returns to the user’s run', async ({ page }) => {
   const say = words.whatIf;
   const offer = say.schedules['loss-crash']({ loss: '30%' });
   await openRun(page, 'protocol swim\nnodes 6\nat 1s kill 3');
@@ -353,15 +362,11 @@ test('a run that hides the cost offers the fault that shows it, and Undo returns
   await page.keyboard.press(',');
   await chooseSetting(page, 'detector');
   await picker(page).getByRole('group', { name: 'Failure detector' }).getByLabel('plain').click();
-  await showResults(page);
-  await expect(caption(page)).toContainText(say.cannotShow.cost);
-  await press(page, say.newRun(offer));
   await expect(panel(page).locator('.experiment')).toHaveText(offer);
   // The experiment's loss is only a burst, and the setting stays the user's.
   await expect(await chooseSetting(page, 'loss')).toHaveValue('0%');
   await showResults(page);
   await expect(caption(page)).toContainText(say.measures['false-alarms'].more);
-  await expect(button(page, say.newRun(offer))).toHaveCount(0);
   await expect(title(page)).toContainText('plain');
   await press(page, words.actions.undoChange[0]);
   await expect(title(page)).not.toContainText('plain');
@@ -399,20 +404,52 @@ test('on a phone, long labels stay apart @exhaustive', async ({ browser, baseURL
   expect(await page.evaluate(overprinted)).toEqual([]);
 });
 
-test('an action ends the comparison and keeps the setting, which Undo takes back even after a reload', async ({
-  page,
-}) => {
-  await openRun(page, 'nodes 8\nset loss 70%');
-  await page.keyboard.press(',');
-  await enterSetting(page, 'loss', '0');
-  await expect(panel(page).locator('.pairs')).toBeVisible();
-  await press(page, 'Inject');
-  await expect(panel(page).locator('.pairs')).toHaveCount(0);
-  await expect(field(page, 'loss')).toHaveValue('0%');
+test('a reload, Back and Forward close a trial, and lose neither the user’s run nor a later one', async ({ page }) => {
+  const keep = button(page, words.actions.keepSetting[0]);
+  async function beginTrial(loss) {
+    await page.keyboard.press(',');
+    await enterSetting(page, 'loss', loss);
+    await expect(title(page)).toContainText(`packet loss ${loss}`);
+  }
+  async function expectOwnRun(down) {
+    await expect(keep).toHaveCount(0);
+    await expect(picker(page)).toBeHidden();
+    await expect(status(page)).toContainText(words.status.down(down));
+  }
+  await openRun(page, RUMOR);
+  await page.keyboard.press('k');
+  await beginTrial('10%');
+  await keep.click();
+  await expectOwnRun(1);
+  await page.keyboard.press('k');
+  await beginTrial('20%');
   await page.reload();
-  await press(page, words.actions.undoChange[0]);
-  await expect(listed(page, 'loss')).toContainText('70%');
+  await expectOwnRun(2);
+  await beginTrial('30%');
+  await page.goBack();
+  await expectOwnRun(1);
+  await beginTrial('40%');
+  await page.goForward();
+  await expectOwnRun(2);
+  await expect(title(page)).toContainText('packet loss 10%');
 });
+
+for (const action of ['keepSetting', 'sideBySide', 'closeWhatIf']) {
+  test(`a double click on ${words.actions[action][0]} presses nothing that takes its place`, async ({ page }) => {
+    await openRun(page, RUMOR);
+    await page.keyboard.press(',');
+    await raiseSetting(page, 'fanout');
+    const exit = button(page, words.actions[action][0]);
+    const { x, y, width, height } = await exit.boundingBox();
+    await page.evaluate(() => {
+      window.clicked = [];
+      document.addEventListener('click', ({ target }) => window.clicked.push(target.closest('button')?.dataset.action));
+    });
+    await page.mouse.dblclick(x + width - 20, y + height / 2, { delay: 60 });
+    await expect(exit).toHaveCount(0);
+    expect(await page.evaluate(() => window.clicked)).toHaveLength(1);
+  });
+}
 
 test('every group of radio buttons has a choice after a change of system', async ({ page }) => {
   await openRun(page, RUMOR);

@@ -33,24 +33,25 @@ test('Compare brings the workbench back, and its Close covers no heading', async
   });
   expect(headingEnd).toBeLessThan((await page.locator('.versus-close').boundingBox()).x);
   await press(page, words.notice.close);
-  await expect(page.locator('#what-if')).toBeVisible();
-  await expect(timeline(page)).toBeHidden();
+  await expect(heading).toBeHidden();
+  await expect(timeline(page)).toBeVisible();
 });
 
-test('a found failure brings the workbench back, and stands in its Events tab', async ({ page }) => {
+test('a failure that is kept brings the workbench back, and stands in its Events tab', async ({ page }) => {
   await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
   await press(page, words.top.more);
   await press(page, label('findFailure'));
   await press(page, label('startSearch'));
+  await press(page, label('keepFailure'));
   const steps = page.locator('#details .find-failure').getByRole('listitem');
   await expect(steps.last()).toHaveText(/declares node \d dead/);
   await expect(timeline(page)).toBeVisible();
   await expectAccessible(page);
   await page.reload();
   await expect(steps.last()).toBeVisible();
-  await press(page, label('leaveFailure'));
-  await expect(page.getByRole('button', { name: label('startSearch'), exact: true })).toBeVisible();
-  await expect(timeline(page)).toBeHidden();
+  await press(page, label('closeSearch'));
+  await expect(steps).toHaveCount(0);
+  await expect(timeline(page)).toBeVisible();
 });
 
 test('on a phone, a found failure stays in view, since the Events tab is in a closed sheet', async ({ page }) => {
@@ -61,6 +62,8 @@ test('on a phone, a found failure stays in view, since the Events tab is in a cl
   await press(page, label('startSearch'));
   const verdict = page.locator('body > .find-failure li').last();
   await expect(verdict).toHaveText(/declares node \d dead/);
+  await expect(verdict).toBeVisible();
+  await press(page, label('keepFailure'));
   await expect(verdict).toBeVisible();
   await page.reload();
   await expect(verdict).toBeVisible();

@@ -1,0 +1,264 @@
+// What if, Find a failure and Compare on the real App: what they play, and what they leave behind.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { COURSE } from '../../../www/lessons/course.js';
+import { openingAt } from '../../../www/session/opening.js';
+import { typicalOf } from '../../../www/tools/workbench/what-if/typical.js';
+import { words } from '../../../www/words/words.js';
+import { app, caption, frame, open, press } from '../app/app.js';
+import { settle } from '../app/worker.js';
+import { loadEngine } from '../lessons/engine.js';
+import { openStep, until } from '../lessons/student.js';
+
+const glue = await loadEngine();
+const scenario = (text) => glue.parse_scenario(`gossip 8; seed 1; ${text}`);
+const textOf = (selector) => document.querySelector(selector)?.textContent.replace(/\s+/g, ' ').trim();
+const state = app.navigation.experiment;
+const SWIM = scenario('protocol swim; nodes 6');
+
+/** Opens a run, and gives each command after a pause. */
+async function lecture(setup, commands) {
+  await press('closeWhatIf');
+  app.notice.clear();
+  await open(setup);
+  app.session.pause();
+  for (const command of commands) {
+    await app.run.seek(app.run.frame.now + 2e6);
+    await app.command(command, '');
+  }
+  await app.run.seek(app.run.frame.now + 1e6);
+  await frame(0);
+  return standing();
+}
+
+async function change(name, value) {
+  if (!app.session.modes.has('what-if')) await press('whatIf');
+  await press('trySetting', name, value);
+  await frame(0);
+}
+
+async function reveal() {
+  if (app.gate.can('revealResults')) await press('revealResults');
+  await until(() => /^With /.test(caption()));
+}
+
+async function findFailure() {
+  await press('findFailure');
+  await frame(0);
+  await press('startSearch');
+  await until(() => state.is('failure'));
+  await frame(0);
+}
+
+const standing = () => ({
+  commands: app.run.history.commands,
+  knobs: app.setup.knobs,
+  nodes: app.run.shown.nodes,
+  now: app.run.shown.now,
+  undo: app.session.gestures.nextUndo?.texts,
+});
+
+const barActions = () => [...document.querySelectorAll('#deck button')].map(({ dataset }) => dataset.action);
+
+test('each way of closing a trial restores the run, and adds no history entry', async () => {
+  for (const action of ['whatIf', 'closeWhatIf', 'undoChange', 'workbench', 'title', 'compare']) {
+    const before = await lecture(SWIM, ['kill 3', 'restart 3']);
+    const entries = history.length;
+    await change('loss', '30%');
+    await change('nodes', '9');
+    await press(action);
+    await frame(0);
+    assert.deepEqual([standing(), history.length], [before, entries], action);
+    assert.ok(state.is(action === 'undoChange' ? 'choosing' : 'closed'), action);
+    await press('closeWorkbench');
+  }
+});
+
+test('closing overtakes a change that is on its way, and the next action finds the user’s run', async () => {
+  const before = await lecture(SWIM, ['kill 3']);
+  await press('whatIf');
+  app.press('trySetting', 'loss', '30%');
+  app.press('closeWhatIf');
+  await press('strike', 4);
+  await frame(0);
+  assert.deepEqual(app.setup.knobs, before.knobs);
+  assert.deepEqual(app.run.history.commands, [...before.commands, '3s kill 4']);
+});
+
+test('the run takes commands until a setting changes, and a trial takes none', async () => {
+  await lecture(SWIM, []);
+  await press('whatIf');
+  await press('strike', 2);
+  assert.equal(app.run.acts.length, 1);
+  await change('loss', '30%');
+  assert.deepEqual(barActions(), ['play', 'back', 'step', 'sideBySide', 'keepSetting', 'whatIf']);
+  const { commands } = app.run.history;
+  for (const action of [['strike', 4], ['kill'], ['partition'], ['newRun'], ['undo']]) {
+    await press(...action);
+    await frame(0);
+    assert.deepEqual([app.run.history.commands, caption()], [commands, words.whatIf.watchOnly], action[0]);
+  }
+});
+
+test('Keep this setting replays the user’s own commands, and Previous run drops the setting', async () => {
+  const before = await lecture(scenario('protocol dynamo; nodes 8'), ['put 1 cart milk', 'put 2 cart eggs']);
+  await change('loss', '10%');
+  await press('keepSetting');
+  assert.deepEqual(standing(), { ...before, knobs: { ...before.knobs, loss: '10%' } });
+  assert.ok(state.is('closed'));
+  await press('goBack');
+  assert.deepEqual(standing(), before);
+});
+
+test('Keep this setting names the commands that no longer apply, and a kept size is the size on stage', async () => {
+  await lecture(scenario('nodes 8'), ['inject 1 pizza', 'kill 7', 'add-node']);
+  await change('nodes', '5');
+  await press('keepSetting');
+  assert.deepEqual([app.run.history.commands, app.run.shown.nodes], [['2s inject 1 pizza'], 5]);
+  assert.match(app.notice.sentence, /add-node.*kill 7/);
+});
+
+test('a second setting replaces the first, and says so', async () => {
+  await lecture(openingAt(50), ['inject 1 pizza']);
+  await change('loss', '30%');
+  await change('fanout', '2');
+  await change('fanout', '3');
+  assert.deepEqual(app.setup.changed, ['fanout']);
+  assert.doesNotMatch(textOf('#title'), /loss/);
+  assert.equal(textOf('#what-if .note'), words.whatIf.dropped('Packet loss', '0%'));
+});
+
+test('a setting that was kept is the baseline of the next question', async () => {
+  await lecture(openingAt(1000), ['inject 1 pizza']);
+  await change('fanout', '3');
+  await press('keepSetting');
+  await change('nodes', '10000');
+  await reveal();
+  // Pittel's log4(n) + ln(n) / 3 rounds grow by 2.4 with ten times the nodes.
+  assert.match(textOf('.pairs dd'), /^8 → 10 rounds/);
+});
+
+test('at 50 nodes and 30% loss, the stage plays a run that ends in the median round, beside the old value’s bars', async () => {
+  await lecture(openingAt(50), ['inject 1 pizza']);
+  await change('loss', '30%');
+  await reveal();
+  const [, before, after] = /(\d+) → (\d+) rounds/.exec(textOf('.pairs')).map(Number);
+  assert.match(app.run.acts[0].text, /pizza/);
+  app.session.pause();
+  await app.run.seek(60e6);
+  await frame(0);
+  // Round 0 has a bar too.
+  const lastRound = (side) => document.querySelector(`.spread path.${side}`).getAttribute('d').split('M').length - 2;
+  assert.deepEqual([lastRound('old'), lastRound('new')], [before, after]);
+});
+
+test('the run on stage has the result of its sample, also where the seed draws the victim or the keys', async () => {
+  for (const [protocol, name, value] of [
+    ['swim', 'loss', '30%'],
+    ['dynamo', 'loss', '30%'],
+    ['rumor', 'fanout', '2'],
+  ]) {
+    const start = scenario(`protocol ${protocol}; nodes 8`);
+    await lecture(start, []);
+    await change(name, value);
+    await reveal();
+    const { before, after } = glue.own_experiment(start, glue.with_setting(start, name, value), name);
+    const { scope } = glue.question(before, after, name);
+    const samples = glue.measure(after, scope, 1, 9);
+    const seed = 1 + typicalOf(samples);
+    assert.equal(Number(app.setup.seed), seed, protocol);
+    const unnamed = app.setup.commands.map((command) => command.replace(' pizza', ''));
+    assert.deepEqual(unnamed, glue.with_seed(after, seed).commands, protocol);
+    assert.deepEqual(glue.measure(app.setup, scope, seed, 1)[0].results[0], samples[seed - 1].results[0], protocol);
+  }
+});
+
+test('the typical sample is near every median, and counts an outcome that never came as the latest', () => {
+  const measured = (value) => (value === null ? { kind: 'never', value } : { kind: 'value', value });
+  const samples = (...rows) => rows.map((row) => ({ results: row.map(measured) }));
+  assert.equal(typicalOf(samples([1], [9], [null], [4], [null])), 1);
+  assert.equal(typicalOf(samples([1], [null], [null])), 1);
+  // The median of the first measure is an outlier in the second.
+  assert.equal(typicalOf(samples([1, 1], [2, 3], [3, 9], [4, 2], [5, 4])), 1);
+});
+
+test('Try it on my run compares the user’s commands from just before the last, and Close restores the run', async () => {
+  const before = await lecture(SWIM, ['kill 3', 'kill 4']);
+  await change('loss', '30%');
+  await press('sideBySide');
+  assert.deepEqual([app.run.history.commands, app.beside.run.history.commands], [before.commands, before.commands]);
+  assert.deepEqual([app.setup.knobs.loss, app.beside.run.setup.knobs.loss], [undefined, '30%']);
+  for (const { frame: shown } of [app.run, app.beside.run]) assert.ok(shown.now > 2e6 && shown.now < 4e6);
+  await press('compare');
+  assert.deepEqual([standing(), app.beside], [before, null]);
+});
+
+test('Compare’s first command keeps the left run, and Previous run returns to the earlier one', async () => {
+  const before = await lecture(SWIM, ['kill 3']);
+  const entries = history.length;
+  await press('runBoth', { ...app.done, seed: '2' });
+  assert.equal(history.length, entries);
+  await press('strike', 5);
+  await press('strike', 6);
+  const { commands } = app.run.history;
+  assert.equal(history.length, entries + 1);
+  await press('compare');
+  assert.deepEqual([app.run.history.commands, app.beside], [commands, null]);
+  await press('goBack');
+  assert.deepEqual([standing(), app.beside], [before, null]);
+});
+
+test('closing a failure that was found with a changed setting restores the run without that setting', async () => {
+  for (const action of ['closeSearch', 'closeWhatIf']) {
+    const before = await lecture(SWIM, ['kill 3']);
+    await change('loss', '50%');
+    await findFailure();
+    assert.deepEqual(barActions(), ['play', 'back', 'step', 'keepFailure', 'closeSearch']);
+    await press(action);
+    await frame(0);
+    assert.deepEqual([standing(), app.view.failure], [before, ''], action);
+  }
+});
+
+test('Keep this run makes a failure the user’s run, with its steps', async () => {
+  const before = await lecture(SWIM, ['kill 3']);
+  await findFailure();
+  const { commands } = app.run.history;
+  await press('keepFailure');
+  await frame(0);
+  assert.ok(barActions().includes('kill') && app.view.failure);
+  await press('closeSearch');
+  assert.deepEqual(app.run.history.commands, commands);
+  await press('undo');
+  assert.deepEqual(standing(), before);
+});
+
+test('painting changes no state', async () => {
+  await lecture(SWIM, ['kill 3']);
+  await change('loss', '30%');
+  const { run, session } = app;
+  const snapshot = () => [state.is('trial'), run.generation, session.modes.has('what-if', 'experiment')];
+  const before = snapshot();
+  // What if closes for a lesson when that opens its run, and not when its layout is painted.
+  session.modes.set('lesson', true);
+  for (const { paint } of app.parts) paint?.();
+  session.modes.set('lesson', false);
+  await settle();
+  assert.deepEqual(snapshot(), before);
+});
+
+test('closing or undoing two changes returns to a lesson’s step', async () => {
+  await press('closeWhatIf');
+  await openStep(COURSE[0], COURSE[0].steps[0].name);
+  const [before, said] = [standing(), caption()];
+  for (const action of ['undoChange', 'closeWhatIf']) {
+    await change('nodes', '6');
+    await change('loss', '30%');
+    await press(action);
+    await until(() => app.session.modes.has('lesson'));
+    await frame(0);
+    assert.deepEqual([standing(), caption()], [before, said], action);
+    assert.ok(state.is(action === 'undoChange' ? 'choosing' : 'closed'), action);
+  }
+});
