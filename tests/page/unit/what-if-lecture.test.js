@@ -78,7 +78,7 @@ test('any history with the same settings, size and last kind of action gets the 
     'heal',
     'freeze 3',
     'thaw 3',
-    'cut 1 3',
+    'cut 1 > 3',
     'add-node',
     'set loss 10%',
   ];
@@ -155,4 +155,19 @@ test('there are no figures before a change, and Details closes with What if', as
   await press('closeWhatIf');
   await change('fanout', '2');
   assert.ok(document.querySelector('.what-if-details').hidden);
+});
+
+test('the workbench gets the lecturer’s run, however far a change has come', async () => {
+  // The engine answers in microtasks, so each gap opens the workbench at another point of the change.
+  for (const gap of [0, 3, 10, 20, 40, 80, 160]) {
+    await lecture(scenario('nodes 4; set loss 10%'), ['inject 1']);
+    await press('whatIf');
+    const changed = app.press('trySetting', 'loss', '30%');
+    for (let i = 0; i < gap; i += 1) await null;
+    await press('workbench');
+    await changed;
+    await frame(0);
+    assert.deepEqual([app.setup.knobs.loss, verbs()], ['10%', ['inject']], `${gap} microtasks later`);
+    await press('workbench');
+  }
 });
