@@ -22,6 +22,20 @@ async function open(page, lines) {
   await expect(headline(page)).toContainText('reaching every node takes');
 }
 
+/** Saves the chart, and returns the text in it. */
+async function savedChartText(page) {
+  // The picture is painted from this document.
+  await page.evaluate(() => {
+    const { serializeToString } = XMLSerializer.prototype;
+    XMLSerializer.prototype.serializeToString = function (node) {
+      window.savedText = node.textContent;
+      return serializeToString.call(this, node);
+    };
+  });
+  await download(page, say.savePicture);
+  return page.evaluate(() => window.savedText);
+}
+
 const cell = (text) => (text === '' || Number.isNaN(Number(text)) ? text : Number(text));
 const rows = (csv) => csv.split('\n').map((row) => row.split(/,(?![^(]*\))/).map(cell));
 
@@ -74,16 +88,7 @@ test('the answer, the chart, Run and Save are in view, and unfinished runs are n
   await expect(headline(page)).toContainText('13 of 20 runs did not reach every node');
   await expect(button(page, say.ready.size)).toHaveAttribute('aria-pressed', 'false');
   await expect(lab(page).getByRole('img')).toContainText('13 of 20 did not finish');
-  // The picture is painted from this document.
-  await page.evaluate(() => {
-    const { serializeToString } = XMLSerializer.prototype;
-    XMLSerializer.prototype.serializeToString = function (node) {
-      window.savedText = node.textContent;
-      return serializeToString.call(this, node);
-    };
-  });
-  await download(page, say.savePicture);
-  expect(await page.evaluate(() => window.savedText)).toMatch(/stop after 7 sends.*13 of 20 did not finish/s);
+  expect(await savedChartText(page)).toMatch(/stop after 7 sends.*13 of 20 did not finish/s);
 });
 
 test('another run on stage replaces the result', async ({ page }) => {
@@ -315,10 +320,8 @@ test('editing the commands keeps the chosen measure, and a pause that ends is no
   await button(page, say.run).click();
   await expect(headline(page)).toContainText(/probe interval 5.s/);
   await expect(field(page, say.measure)).toHaveValue('false-alarms');
-  // Probes every second suspect the node and give up on it within the pause; a suspicion of 4 × 5 s outlasts it.
-  await expect(headline(page)).toHaveText(
-    /^There are [1-9][\d.]* false alarms .* 1.s, and 0 with probe interval 5.s\.$/,
-  );
+  // Each of the 7 others declares the node dead once in the minute, unless a suspicion of 4 × 5 s outlasts the pause.
+  await expect(headline(page)).toHaveText(/^There are 7 false alarms per minute .* 1.s, and 0 with .* 5.s\.$/);
   await field(page, say.measure).selectOption('detection-time');
   await expect(headline(page)).toContainText(words.whatIf.whyNone['fault-ended']);
   await expect(lab(page).locator('.lab-output')).not.toContainText(/failure|crash/);
@@ -360,3 +363,14 @@ for (const [width, height] of [
     await expect(lab(page).getByRole('img')).toBeInViewport({ ratio: 0.99 });
   });
 }
+
+test('a later command within the measured time replaces the headline, also in the saved chart', async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 600 });
+  // The commands are still to come, and count all the same.
+  await open(page, 'nodes 4\nat 100s kill 3\nat 101s inject 1 sushi\nat 130s restart 3\nat 135s anti-entropy on');
+  await button(page, say.ready.run).click();
+  const warning = /“restart 3” at 130.s falls within the measured time in 80 of 80 runs/;
+  await expect(headline(page)).toHaveText(warning);
+  await expect(lab(page).getByRole('img')).toBeInViewport({ ratio: 0.99 });
+  expect(await savedChartText(page)).toMatch(warning);
+});

@@ -102,3 +102,31 @@ test('“My commands” includes the stage’s size, and says when it adds an ac
     assert.equal(experimentOf(await plan(run)).includes('The Lab added the crash'), hasAdded, name);
   }
 });
+
+test('a time that includes the wait for a later command gets a warning, and other answers do not', async () => {
+  const answerTo = async (commands, changes = {}) =>
+    answer({ ...(await questionsFor({ ...OPENING, commands })).run, nodes: '4, 10', runs: '5', ...changes });
+  const waited = await answerTo(EXERCISE);
+  // Node 3 is down when sushi is written at 13 s, and cannot get it before anti-entropy starts at 35 s.
+  assert.ok(waited.medians[0] >= 22, `${waited.medians}`);
+  assert.match(waited.headline, /^“restart 3” at 30 s falls within the measured time in 10 of 10 runs/);
+  assert.match((await answerTo(EXERCISE, { measure: 'messages' })).headline, /^The cluster sends/);
+  const afterward = await answerTo(['1s inject 1', '60s set loss 30%'], { measure: 'spread-time' });
+  assert.match(afterward.headline, /^Reaching every node takes/);
+});
+
+test('a measure that is kept for other commands is described for those', async () => {
+  const { crash } = await questionsFor(EXPERIMENTS.crash);
+  const kept = (await plan(crash)).offered.find(({ id }) => id === 'detection-time');
+  const setup = { ...crash.setup, commands: ['10s pause 5', '30s resume 5', '40s inject 1'] };
+  const { headline } = await answer({ ...crash, setup, kept, nodes: '10', runs: '2' });
+  assert.match(headline, /^Noticing the silent nodes takes/);
+});
+
+test('a higher fanout costs the busiest node more, although a stop rule keeps the total the same', async () => {
+  const { price } = await questionsFor(OPENING);
+  const { headline, medians } = await answer({ ...price, values: '1, 3, 5', runs: '5' });
+  assert.match(headline, /^The busiest node handles/);
+  // In a round, a spreading node sends to `fanout` peers, and at the peak it is sent as many on average.
+  assert.ok(medians[0] < medians[1] && medians[1] < medians[2] && medians[2] >= 2 * 5, `${medians}`);
+});

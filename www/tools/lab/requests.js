@@ -31,14 +31,19 @@ export const labRequests = (glue) => ({
     const questions = cells.map((cell) => ask(cell.setup, knob || 'nodes'));
     const last = cells[cells.length - 1].setup;
     const offered = offeredBy([...questions[cells.length - 1].measures, ...ask(last, 'nodes').measures]);
-    // The engine offers only the trade-off of the varied setting, but any measure of the same commands can be taken.
-    const extra = kept && !offered.some(({ id }) => id === kept.asked.id) ? [kept] : [];
+    // The engine offers only the measures that suit the varied setting and the commands, but it can take any.
+    if (kept && !offered.some(({ id }) => id === kept.id)) offered.push(askedAgain(glue(), last, kept));
+    const chosen = offered.map(({ id }) => id).filter((id) => id === question.measure);
+    const scopes = [
+      ...questions.map(({ scope }) => scope),
+      ...cells.map((cell) => glue().scope_for(cell.setup, chosen)),
+    ];
     return {
       cells,
       zeros: cells.map((cell) => glue().zeros(cell.setup)),
-      offered: [...offered, ...extra.map(({ asked }) => asked)],
-      window: Math.max(...questions.map(({ scope }) => scope.window), ...extra.map(({ window }) => window)),
-      horizon: Math.max(...questions.map(({ scope }) => scope.horizon)),
+      offered,
+      window: Math.max(...scopes.map(({ window }) => window)),
+      horizon: Math.max(...scopes.map(({ horizon }) => horizon)),
       scenario: glue().scenario_text({ ...setup, topology: '', knobs: {}, program: '' }),
     };
   },
@@ -53,6 +58,21 @@ export const labRequests = (glue) => ({
       median: results.length > 0 ? glue().compare(results, results).after : null,
       summary: glue().summary(Float64Array.from(results, ({ value }) => value ?? NaN)),
     })),
+
+  /**
+   * Returns the first command that falls within a measured time, and in how many runs any does; null if none does.
+   * @param {Asked['id']} measure
+   * @param {{ setup: Setup, results: Measured[] }[]} points
+   */
+  laterCommand(measure, points) {
+    const found = points.flatMap(({ setup, results }) => {
+      // A run without a value, such as one whose pause ended unnoticed, adds no time to the chart.
+      const timed = results.filter(({ kind }) => kind !== 'none');
+      return glue().later_command(setup, measure, timed) ?? [];
+    });
+    const [first] = found.toSorted((a, b) => a.at - b.at);
+    return first ? { ...first, runs: found.reduce((sum, { runs }) => sum + runs, 0) } : null;
+  },
 
   /**
    * Returns a run with the action that What if would offer for it, if it lacks one to measure, and What if's measures.
@@ -83,6 +103,19 @@ function cellsOf(glue, { setup, knob, values, nodes }) {
   const fixed = knob === 'topology' ? { topology: list[0] } : { knobs: { ...others, [knob]: list[0] } };
   const cells = glue.experiment({ ...setup, ...fixed }, [sizes]);
   return cells.map((cell) => ({ ...cell, chosen: [...cell.chosen, [knob, list[0]]] }));
+}
+
+/**
+ * Returns a measure as the engine describes it for a setup, if any setting's question has it. The description depends
+ * on the commands: a detection time may be that of a crash, or of a pause.
+ * @param {Glue} glue
+ * @param {Setup} setup
+ * @param {Asked} earlier Its description in an earlier sweep.
+ */
+function askedAgain(glue, setup, earlier) {
+  const { knobs = [] } = glue.catalog().protocols.find(({ name }) => name === setup.protocol) ?? {};
+  const all = knobs.flatMap(({ name }) => glue.question(setup, setup, name).measures);
+  return all.find(({ id }) => id === earlier.id) ?? earlier;
 }
 
 /**

@@ -26,8 +26,6 @@ export class Result {
   protocol;
   /** What if's measures that suit the commands, whether or not they were taken. */
   offered;
-  /** The period of rates that suits them, in microseconds. */
-  window;
   /** The commands, with the size that they were written for. */
   scenario;
   /**
@@ -60,7 +58,6 @@ export class Result {
     this.question = question;
     this.protocol = protocol;
     this.offered = offered;
-    this.window = question.window ?? window;
     this.scenario = scenario;
     this.points = cells.map((cell, i) => ({ cell, zeros: zeros[i], rows: [], samples: [], runs: 0 }));
     this.#metrics = metrics;
@@ -70,7 +67,7 @@ export class Result {
     const suited = wanted.flatMap((id) => offered.find((asked) => asked.id === id)?.id ?? []);
     this.scope = {
       measures: suited.length > 0 ? suited : [offered[0].id],
-      window: this.window,
+      window: question.window ?? window,
       horizon: question.horizon ? Math.round(durationUs(question.horizon)) : horizon,
     };
     if (!this.has(this.shown)) [this.shown] = this.scope.measures;
@@ -200,7 +197,8 @@ export class Result {
     const { shown: id, points, state, runsDone } = this;
     const round = SPREAD_TIMES.includes(id) ? this.#round : 0;
     const convert = (/** @type {Measured} */ result) => (round ? countedInRounds(result, round) : result);
-    const columns = points.map((point) => this.#resultsOf(point, id).map(convert));
+    const measured = points.map((point) => ({ setup: point.cell.setup, results: this.#resultsOf(point, id) }));
+    const columns = measured.map(({ results }) => results.map(convert));
     const width = this.#metrics.length + 1;
     const capped = points.map((point) => column(point, width - 1, width).filter(Boolean).length);
     const statistics = await worker.ask('pointStatistics', columns);
@@ -210,6 +208,7 @@ export class Result {
       id,
       state,
       runsDone,
+      laterCommand: asked && state === 'done' ? await worker.ask('laterCommand', asked.id, measured) : null,
       asked: asked && { ...asked, unit: round ? 'rounds' : asked.unit },
       metric: this.#metrics.find(({ name }) => METRIC_PREFIX + name === id),
       points: statistics.map(({ median, summary }, i) => ({

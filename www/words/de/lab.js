@@ -49,8 +49,13 @@ export const lab = {
       'request-latency': (amount) => `dauert eine typische Anfrage ${amount}`,
       'failed-requests': (amount) => `scheitern ${amount} der Anfragen`,
       messages: (amount) => `sendet der Cluster ${amount} Nachrichten pro Sekunde`,
+      'busiest-node': (amount) =>
+        `bewältigt der am stärksten belastete Knoten bis zu ${amount} Nachrichten pro Sekunde`,
       'total-messages': (amount) => `kostet ein Update ${amount} Nachrichten`,
     },
+    /** @type {(command: string, time: string, runs: number, all: number) => string} */
+    laterCommand: (command, time, runs, all) =>
+      `„${command}“ bei ${time} fällt in ${count(runs)} von ${count(all)} Läufen in die gemessene Zeit. Das Ergebnis hängt also auch davon ab, wann der Befehl kommt.`,
     /** @type {(label: string, amount: string) => string} */
     otherLead: (label, amount) => `beträgt der Median von „${label}“ ${amount}`,
     /** @type {(lead: string, where: string, shared: string) => string} */

@@ -99,8 +99,12 @@ export const lab = {
       'request-latency': (amount) => `a typical request takes ${amount}`,
       'failed-requests': (amount) => `${amount} of the requests fail`,
       messages: (amount) => `the cluster sends ${amount} messages per second`,
+      'busiest-node': (amount) => `the busiest node handles up to ${amount} messages per second`,
       'total-messages': (amount) => `one update costs ${amount} messages`,
     },
+    /** @type {(command: string, time: string, runs: number, all: number) => string} */
+    laterCommand: (command, time, runs, all) =>
+      `“${command}” at ${time} falls within the measured time in ${count(runs)} of ${count(all)} runs, so the result also depends on when it comes.`,
     /** @type {(label: string, amount: string) => string} */
     otherLead: (label, amount) => `the median of “${label}” is ${amount}`,
     /** @type {(lead: string, where: string, shared: string) => string} */

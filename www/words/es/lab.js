@@ -53,8 +53,12 @@ export const lab = {
       'request-latency': (amount) => `una petición típica tarda ${amount}`,
       'failed-requests': (amount) => `falla el ${amount} de las peticiones`,
       messages: (amount) => `el clúster envía ${amount} mensajes por segundo`,
+      'busiest-node': (amount) => `el nodo más cargado maneja hasta ${amount} mensajes por segundo`,
       'total-messages': (amount) => `una actualización cuesta ${amount} mensajes`,
     },
+    /** @type {(command: string, time: string, runs: number, all: number) => string} */
+    laterCommand: (command, time, runs, all) =>
+      `«${command}» a los ${time} cae dentro del tiempo medido en ${count(runs)} de ${count(all)} pruebas, así que el resultado también depende de cuándo llega.`,
     /** @type {(label: string, amount: string) => string} */
     otherLead: (label, amount) => `la mediana de «${label}» es ${amount}`,
     /** @type {(lead: string, where: string, shared: string) => string} */
