@@ -95,5 +95,7 @@ test('Back and a reload return to both runs of a comparison', async ({ page }) =
   await expect(node(page, 2)).toHaveText([/down/, /down/]);
   await page.keyboard.press('v');
   await expect(right).toBeHidden();
+  await expect(node(page, 3)).toHaveText([/down/]);
+  await page.goBack();
   await expect(node(page, 3)).not.toHaveText(/down/);
 });

@@ -1,19 +1,29 @@
 // A later Back or link wins over whatever was still waiting for a worker.
 import { words } from '../../../www/words/words.js';
-import { expect, openRun, status, test } from './fixtures.js';
+import { expect, openRun, press, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { variant } from './sampling.js';
-import { chooseSetting, raiseSetting, showResults } from './what-if.js';
+import { raiseSetting, showResults } from './what-if.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
 const action = (page, name) => page.getByRole('button', { name: words.actions[name][0], exact: true }).click();
 
-/** Opens 4 nodes, and goes on to 5 in What if. */
+/** Opens 4 nodes, and keeps 5 in What if. */
 async function openTwoRuns(page) {
   await openRun(page, 'protocol rumor\nnodes 4\nset interval 10s\nat 0s inject 1');
   await page.keyboard.press(',');
   await raiseSetting(page, 'nodes');
+  await press(page, words.actions.keepSetting[0]);
+  await expect.poll(() => page.evaluate(() => history.state['gossip-workshop.origin'])).not.toBe('');
   await expect(status(page)).toContainText('of 5 ');
+}
+
+async function showDetails(page) {
+  await page.keyboard.press(',');
+  await raiseSetting(page, 'loss');
+  await showResults(page);
+  await action(page, 'resultDetails');
+  await expect(page.locator('.before .dot').first()).toBeVisible();
 }
 
 /** Releases a request. A kill takes its turn after the action that made it, so that action has ended by then. */
@@ -34,7 +44,7 @@ const PENDING = {
     },
   ],
   'All values': ['sweepable', (page) => action(page, 'allValues')],
-  'Side by side': ['create', (page) => action(page, 'sideBySide')],
+  'Try it on my run': ['create', (page) => action(page, 'sideBySide')],
   'a size from the title': [
     'check',
     async (page) => {
@@ -54,19 +64,19 @@ const PENDING = {
   ],
 };
 
+const IN_TRIAL = ['two changes in What if', 'All values', 'Try it on my run'];
+
 for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries()) {
   test(`Back wins over ${name}`, variant(index % 3 === 0), async ({ page }) => {
     await openTwoRuns(page);
-    await showResults(page);
-    await action(page, 'resultDetails');
-    await expect(page.locator('.before .dot').first()).toBeVisible();
+    if (IN_TRIAL.includes(name)) await showDetails(page);
     await page.evaluate(holdRequests, [request]);
     await act(page);
     await untilHeld(page, request);
     await page.goBack();
     await answer(page, request);
     await expect(status(page)).toContainText('of 4 ');
-    await expect(await chooseSetting(page, 'fanout')).toHaveValue('1');
+    await expect(page.locator('#title')).not.toContainText(/fanout|loss/);
     await expect(page.locator('dialog[open], html[data-compare]')).toHaveCount(0);
   });
 }
@@ -74,6 +84,7 @@ for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries())
 test('a lesson link wins over a change in What if @exhaustive', async ({ page }) => {
   const step = stepOf('four-nodes', 'first');
   await openTwoRuns(page);
+  await page.keyboard.press(',');
   await page.evaluate(holdRequests, ['prepareChange']);
   await raiseSetting(page, 'fanout');
   await untilHeld(page, 'prepareChange');

@@ -230,22 +230,28 @@ const MOVES = {
       entry.state = { ...state, down: state.down + 1 };
     },
   },
-  whatIf: {
-    when: ({ state }) => !state.isChanged && state.activity !== 'editor',
+  keep: {
+    when: ({ state }) => state.activity !== 'editor',
     async make(page, walk) {
-      const nodes = 40 + walk.step;
-      if (!(await page.locator('#what-if').isVisible())) await act(page, 'whatIf');
-      await enterSetting(page, 'nodes', String(nodes));
-      walk.detour({ ...walk.state, narrates: false, isChanged: true, nodes });
+      const nodes = await trySize(page, walk);
+      await press(page, words.actions.keepSetting[0]);
+      walk.detour({ ...walk.state, narrates: false, nodes });
     },
   },
   undo: {
-    when: ({ state }) => state.isChanged === true,
+    when: ({ state }) => state.activity !== 'editor',
     async make(page, walk) {
+      await trySize(page, walk);
       await press(page, words.actions.undoChange[0]);
-      walk.goBack();
       // Undo leaves What if open, and the lesson waits until it closes.
-      if (walk.state.narrates) await page.keyboard.press('Escape');
+      await page.keyboard.press('Escape');
+    },
+  },
+  reloadInTrial: {
+    when: ({ state }) => state.activity !== 'editor',
+    async make(page, walk) {
+      await trySize(page, walk);
+      await page.reload();
     },
   },
   leave: {
@@ -257,13 +263,11 @@ const MOVES = {
   },
   compare: {
     when: ({ state }) => state.activity === 'free',
-    async make(page, walk) {
+    async make(page) {
       await act(page, 'compare');
       await press(page, words.compare.both);
       await page.locator('.versus-close').click();
       await expect(page.locator('#twin')).toBeHidden();
-      walk.detour(null); // Where the comparison stood depends on the machine's speed.
-      walk.goBack();
     },
   },
   slowLink: {
@@ -292,12 +296,20 @@ const MOVES = {
   back: {
     when: ({ entries }) => entries.length > 1,
     async make(page, { entries }) {
-      const steps = entries.at(-2).state ? 1 : 2;
-      await page.evaluate((count) => history.go(-count), steps);
-      entries.length -= steps;
+      await page.evaluate(() => history.back());
+      entries.pop();
     },
   },
 };
+
+/** Tries a new size in What if, and returns it. */
+async function trySize(page, { step }) {
+  const nodes = 40 + step;
+  await act(page, 'whatIf');
+  await enterSetting(page, 'nodes', String(nodes));
+  await expect(status(page)).toContainText(`of ${nodes} `);
+  return nodes;
+}
 
 async function expectState(page, { activity, narrates = false, nodes, down }) {
   await expect(editor(page)).toBeVisible({ visible: activity === 'editor' });

@@ -21,9 +21,9 @@ test('a run that reaches a limit of the simulator says so in a line that opens t
 });
 
 test('What if says how many of its runs reached a limit', async ({ page }) => {
-  await page.goto('index.html?nodes=7');
+  await page.goto('index.html?nodes=7&only=whatIf');
   await expect(status(page)).toContainText('of 7');
-  // The restart reaches the limit, and What if repeats a restart only for a scenario file.
+  // The restart reaches the limit, and What if repeats a restart only if the link forbids its own experiment.
   const scenario = 'gossip 6; protocol swim; nodes 40; set latency 1ms; at 0s kill 2,3; at 1s restart 2';
   await dropFile(page, 'restart.gossip', scenario);
   await expect(status(page)).toContainText('of 40');

@@ -54,6 +54,8 @@ test('a size waits for Inject and shows the doubling, the next size recalls it, 
   await expect(listedLatency).toHaveText(`Latency ${words.whatIf.noLatency.placeholder}`);
   await enterSetting(page, 'nodes', '4');
   await expect(page.getByText(words.whatIf.usesTimers)).toBeVisible();
+  await press(page, words.actions.keepSetting[0]);
+  await page.keyboard.press(',');
   const latency = await chooseSetting(page, 'latency');
   await expect(latency).toBeEnabled();
   await expect(latency).toHaveValue('700–900 ms');

@@ -88,7 +88,7 @@ test('an action can still be undone after a change in What if, which has its own
   await raiseSetting(page, 'fanout');
   await expect(page.locator('#title')).toContainText('fanout 2');
   // The changed run is an experiment, and has none of the user's actions.
-  await expect(undo(page)).not.toContainText('kill');
+  await expect(undo(page)).toHaveCount(0);
   await press(page, 'Undo');
   await press(page, 'Undo: kill node 2');
   await expectSaved(page, { commands: ['0ms inject 1 pizza'] });
