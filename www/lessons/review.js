@@ -1,11 +1,10 @@
-/** Review: the question, answer and reason of each finished lesson, with the wrongly predicted ones first. */
+/** Review: each finished lesson's question, options, answer and reason, with the wrongly predicted ones first. */
 import { Dialog } from '../ui/dialog.js';
 import { html, nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 import { COURSE } from './course.js';
 import { finished, mistakeIn } from './progress.js';
 import { wordsOf } from './takes.js';
-import { answerWords, taskWords } from './turn.js';
 
 /** @import { Lesson } from './types.js' */
 /** @import { Track } from './track.js' */
@@ -16,27 +15,20 @@ import { answerWords, taskWords } from './turn.js';
  */
 const row = (label, text) => (text ? html`<dt>${label}</dt><dd>${text}</dd>` : nothing);
 
-/** @param {unknown} answer */
-const folded = (answer) =>
-  html`<details class="solution"><summary>${words.lesson.showAnswer}</summary>${answer}</details>`;
-
 /** @param {Track} track */
 function explanation(track) {
-  const { setup = '', result, why, takeaway } = wordsOf(track.lesson);
+  const { setup = '', why, takeaway } = wordsOf(track.lesson);
   const { text, answer } = track.question;
   const mistake = mistakeIn(track.lesson);
-  const taskAnswer = answerWords(track);
-  const option = track.option(answer);
-  const outcome = result ? track.words(result) : option;
-  const task = html`<p>${words.review.task}: <b>${taskWords(track)}</b></p>${folded(html`<p>${taskAnswer}</p>`)}`;
+  const options = track.lesson.steps.find(({ asks }) => asks)?.asks ?? [];
   return html`<p>${track.words(setup)} <b>${text}</b></p>
-    ${folded(html`<dl>
+    <ul>${options.map((option) => html`<li>${track.option(option)}</li>`)}</ul>
+    <details class="solution"><summary>${words.lesson.showAnswer}</summary><dl>
       ${row(words.review.prediction, mistake ? track.option(mistake) : '')}
-      ${row(words.review.answer, outcome === option ? option : words.review.withResult(option, outcome))}
+      ${row(words.review.answer, track.option(answer))}
       ${row(words.lesson.why, track.words(why))}
       ${row(words.lesson.takeaway, track.words(takeaway))}
-    </dl>`)}
-    ${taskAnswer ? task : nothing}`;
+    </dl></details>`;
 }
 
 export class Review {

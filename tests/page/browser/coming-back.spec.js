@@ -56,10 +56,12 @@ test('a student continues on the next visit, has the wrong prediction explained,
   const entry = page.locator('#review details').first();
   await expect(entry.getByText(question)).toBeVisible();
   await expect(entry.locator('dl')).toBeHidden();
-  await expect(entry.getByText(lessonOf('four-nodes').words.nextAnswer)).toBeHidden();
-  await entry.getByText(words.lesson.showAnswer).first().click();
+  await expect(entry.getByRole('listitem')).toHaveText(Object.values(options));
+  await expect(entry).not.toContainText(lessonOf('four-nodes').words.next);
+  await entry.getByText(words.lesson.showAnswer).click();
   await expect(entry.locator('dl')).toBeVisible();
-  for (const text of [options.some, options.few, '71% of 2,000 runs']) await expect(entry).toContainText(text);
+  for (const text of [options.some, options.few, '71% of 2,000 runs'])
+    await expect(entry.locator('dl')).toContainText(text);
   await expectAccessible(page);
   await page.keyboard.press('Escape');
   await press(page, words.course.forget);

@@ -33,8 +33,6 @@ export default {
     finished: 'Abgeschlossene Lektionen',
     prediction: 'Dein Tipp',
     answer: 'Antwort',
-    withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (in der Lektion: ${result})`,
-    task: 'Aufgabe',
     replay: 'Lektion wiederholen',
   },
 

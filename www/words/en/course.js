@@ -33,8 +33,6 @@ export default {
     finished: 'Finished lessons',
     prediction: 'You predicted',
     answer: 'Answer',
-    withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (in the lesson: ${result})`,
-    task: 'Task',
     replay: 'Play the lesson again',
   },
 

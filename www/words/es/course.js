@@ -33,8 +33,6 @@ export default {
     finished: 'Lecciones terminadas',
     prediction: 'Tu predicción',
     answer: 'Respuesta',
-    withResult: (/** @type {string} */ answer, /** @type {string} */ result) => `${answer} (en la lección: ${result})`,
-    task: 'Tarea',
     replay: 'Repetir la lección',
   },
 
