@@ -2,7 +2,6 @@
 import { Dialog } from '../ui/dialog.js';
 import { html, nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
-import { stepNumber } from './address.js';
 import { COURSE, GROUPS } from './course.js';
 import { PICTURES } from './pictures.js';
 import { presets } from './plans/plan.js';
@@ -63,7 +62,7 @@ export class Menu {
   #wayOn(lesson, place, hasProgress) {
     const say = words.course;
     const { name } = wordsOf(lesson);
-    const label = place ? say.resume(name, stepNumber(lesson.id, place)) : (hasProgress ? say.continue : say.begin)(name);
+    const label = place ? say.resume(name, place + 1) : (hasProgress ? say.continue : say.begin)(name);
     return way(label, () => this.#choose(lesson.id, place), hasProgress ? 'primary' : '');
   }
 

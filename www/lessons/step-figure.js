@@ -1,7 +1,6 @@
 /** Describes the current step of a lesson as a slide, for export and for print. */
 import { stagePanel, viewPanel } from '../views/slides/panels.js';
 import { words } from '../words/words.js';
-import { stepNumber } from './address.js';
 import { kindsOf, resolveSpec } from './view-specs.js';
 
 /** The stage's share of the width beside other panels, as in board.css. */
@@ -26,7 +25,7 @@ export function stepFigure({ track, app }) {
     panels.unshift({ ...stage, weight: (others * STAGE_SHARE) / (1 - STAGE_SHARE) });
   }
   return {
-    name: `step-${stepNumber(track.lesson.id, place)}`,
+    name: `step-${place + 1}`,
     label: words.share.step,
     title: ({ run }) => track.caption(run.shown.now < moment.at),
     panels,

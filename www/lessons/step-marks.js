@@ -1,7 +1,6 @@
 /** One mark for each step of the lesson, to jump to it. A long lesson has a list instead. */
 import { html } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
-import { stepNumber } from './address.js';
 
 /** @import { Track } from './track.js' */
 
@@ -20,7 +19,7 @@ function namesOf(track) {
   if (cached?.key === key) return cached.names;
   const names = track.lesson.steps.map((_, place) => {
     const caption = track.said(place, true);
-    return `${stepNumber(track.lesson.id, place)}. ${track.isRehearsed ? caption : caption.replace(/\{\w+\}/g, '…')}`;
+    return `${place + 1}. ${track.isRehearsed ? caption : caption.replace(/\{\w+\}/g, '…')}`;
   });
   cache.set(track, { key, names });
   return names;

@@ -3,7 +3,6 @@
  * Each step was rehearsed, so going back or jumping means to open the run as it was there.
  */
 import { words } from '../words/words.js';
-import { stepNumber } from './address.js';
 import { factsOf, filled, shownOn, takesLong, wordsOf } from './takes.js';
 import { runVariation, variedCaption } from './variation.js';
 
@@ -59,8 +58,7 @@ export class Track {
 
   /** Such as “Step 2 of 7”. */
   get progress() {
-    const { id, steps } = this.lesson;
-    return words.lesson.step(stepNumber(id, this.place), stepNumber(id, steps.length - 1));
+    return words.lesson.step(this.place + 1, this.lesson.steps.length);
   }
 
   /** The name of the run on screen. */

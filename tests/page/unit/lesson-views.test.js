@@ -46,6 +46,14 @@ test('the merge task marks outdated counts as stale, and keeps the merge on scre
   assert.deepEqual((await taskView(merge, commands, 90)).texts, healed.texts);
 });
 
+test('a card names the merge only if its node has received something', async () => {
+  const commands = 'set merge counter; at 0s partition 1 | 2; at 1s inject 2; at 5s heal';
+  const labelsAt = async (seconds) =>
+    (await taskView(merge, commands, seconds)).texts.filter((text) => ['received', 'counts', 'has'].includes(text));
+  assert.deepEqual(await labelsAt(4), ['has', 'has']);
+  assert.deepEqual((await labelsAt(15)).slice(0, 2), ['received', 'counts']);
+});
+
 test('the repair task keeps both digests on screen', async () => {
   assert.match((await taskView(repair, TASK, 90)).texts.join(' '), /I have version 3.*I have version 1.*entries/);
 });

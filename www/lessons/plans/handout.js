@@ -2,7 +2,6 @@
 import { el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
-import { stepNumber } from '../address.js';
 import { wordsOf } from '../takes.js';
 import { answerWords, taskWords } from '../turn.js';
 
@@ -111,7 +110,7 @@ function answerKey(chapter) {
   );
   return [
     labeled(words.lesson.takeaway, track.words(takeaway)),
-    html`<ol start=${stepNumber(track.lesson.id, 0)}>${steps}</ol>`,
+    html`<ol>${steps}</ol>`,
     imageAt(chapter, steps.length - 1),
     labeled(words.lesson.why, track.words(why)),
     termsOf(chapter).map(({ term, definition }) => labeled(term, definition)),

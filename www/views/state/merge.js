@@ -102,8 +102,10 @@ function sumOf(card, messages) {
  * @param {{ width: number, height: number }} box
  */
 function drawSum(sum, columns, resultLabel, { width, height }) {
-  const names = [words.views.had, words.views.received, resultLabel];
-  const left = 34 + Math.max(...names.map((name) => textWidth(name, 24)));
+  const { had, has, received } = words.views;
+  // A node that received nothing has merged nothing: any change is its own write.
+  const names = sum[1].length > 0 ? [had, received, resultLabel] : [had, '', has];
+  const left = 34 + Math.max(...[had, has, received, resultLabel].map((name) => textWidth(name, 24)));
   const step = (height - 32) / 3;
   const total = totalOf(sum[2]);
   const totalText = total > 0 ? `= ${total}` : '';

@@ -38,6 +38,7 @@ export default {
   linkDown: 'Verbindung unterbrochen',
   downFor: (/** @type {string} */ time) => `${time} ausgefallen`,
   had: 'hatte',
+  has: 'hat',
   received: 'empfing',
   onBoth: 'auf beiden Knoten',
   noData: 'noch keine Messwerte',

@@ -38,6 +38,7 @@ export default {
   linkDown: 'link down',
   downFor: (/** @type {string} */ time) => `down for ${time}`,
   had: 'had',
+  has: 'has',
   received: 'received',
   onBoth: 'on both nodes',
   noData: 'no readings yet',

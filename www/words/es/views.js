@@ -38,6 +38,7 @@ export default {
   linkDown: 'enlace caído',
   downFor: (/** @type {string} */ time) => `caído ${time}`,
   had: 'tenía',
+  has: 'tiene',
   received: 'recibió',
   onBoth: 'en ambos nodos',
   noData: 'aún sin lecturas',
