@@ -40,7 +40,7 @@ import whoIsAlive from './course/who-is-alive.js';
 /** By the names of the groups, which `words.course.groups` says. */
 export const GROUPS = Object.freeze({
   four: [fourNodes, node3Dies, node3Returns, lost],
-  speed: [whispers, textbook, pushPull, thousand, whatBuysSpeed, disease],
+  speed: [whispers, disease, textbook, pushPull, thousand, whatBuysSpeed],
   use: [oneMaster, whoIsAlive, swim, refutation, joinAndLeave, askAnyNode, repair, merkle, lastWriterWins, merge],
   wrong: [storm, oneWay, partners, splitAndHeal, tombstones, poisoned],
   systems: [consul, replicaTakesOver, cassandra, dynamo, vectorClocks, riak, sameFailure, recap],

@@ -15,9 +15,10 @@ import {
   servedBy,
   valuesOf,
 } from '../../../www/lessons/reading.js';
-import { app } from '../app/app.js';
+import { count } from '../../../www/words/words.js';
+import { app, frame } from '../app/app.js';
 import { isSelected } from '../lessons/selected.js';
-import { actionsIn, beginTask, student } from '../lessons/student.js';
+import { actionsIn, beginTask, GLIDE_MS, student } from '../lessons/student.js';
 import { variationsOf } from '../lessons/variations.js';
 import { EXHAUSTIVE } from '../sampling.js';
 
@@ -46,58 +47,87 @@ async function injectUntil(wait) {
   return waitFor(wait);
 }
 
+/** Restarts a node, and returns the rounds until it has the update. */
+async function roundsToCatchUp() {
+  await press('restart');
+  const { frame, from, at } = await waitFor('all know');
+  return Math.ceil((at - from) / frame.interval);
+}
+
+/** Returns the story's latest line, which must tell the student whether the goal is reached. */
+async function lastResult() {
+  await frame(GLIDE_MS);
+  return [...document.querySelectorAll('.story > ol > li')].at(-1).textContent;
+}
+
 /**
  * The tasks in free play. `says` matches the claim in the answer. `does` asserts what always holds, and returns
- * samples for `typically`, which gets those of all trials.
+ * samples for `typically`, which gets those of all trials. `misses` is a plausible try that fails to reach the goal.
  */
 const TASKS = {
   'four-nodes': {
-    says: /usually takes 2 to 4 rounds, most often 3/,
-    does: () => repeat(20, async () => informedByRound(await injectUntil('all know')).length - 1),
+    says: /^Two rounds, in about one try in five/,
+    async does() {
+      const rounds = await repeat(30, async () => {
+        const taken = informedByRound(await injectUntil('all know')).length - 1;
+        assert.match(await lastResult(), new RegExp(`\\b${taken} rounds`));
+        return taken;
+      });
+      assert.equal(Math.min(...rounds), 2);
+      assert.ok(Math.max(...rounds) > 2, 'some tries miss the goal');
+      return rounds;
+    },
     typically(rounds) {
-      assert.ok(share(rounds, (count) => count >= 2 && count <= 4) > 0.75);
-      const shares = [2, 3, 4].map((wanted) => share(rounds, (count) => count === wanted));
-      assert.equal(Math.max(...shares), shares[1]);
+      const fastest = share(rounds, (taken) => taken === 2);
+      assertBetween(fastest, 0.1, 0.35);
     },
   },
   'kill-node-3': {
-    says: /^Yes/,
+    says: /kill node 1 before it tells anyone\. Once two nodes have the update, no single crash/,
     async does() {
-      await press('strike', 2);
-      assert.equal(parentOf(await injectUntil('all know'), 4), 1);
+      await press('inject');
+      await pressNow('strike', 1);
+      assert.equal((await waitFor('30 rounds')).frame.knows, 0);
+      assert.match(await lastResult(), /no live node has it/);
+    },
+    async misses() {
+      await injectUntil('2 know');
+      await pressNow('strike', 1);
+      assert.equal((await waitFor('all know')).frame.knows, 2);
     },
   },
   'restart-node-3': {
-    says: /within one round/,
+    says: /^Kill three nodes, inject, and restart one\. Two pulls in three/,
     async does() {
+      await repeat(3, () => press('kill'));
+      return repeat(20, async () => {
+        await press('inject');
+        const taken = await roundsToCatchUp();
+        assert.match(await lastResult(), new RegExp(`\\b${taken} round`));
+        await press('kill');
+        return taken;
+      });
+    },
+    typically: (rounds) => assert.ok(share(rounds, (taken) => taken > 1) > 0.5),
+    async misses() {
       await press('kill');
       await injectUntil('all know');
-      await press('restart');
-      const { came, frame, from, at } = await waitFor('all know');
-      assert.deepEqual([came, frame.knows], [true, 4]);
-      assert.ok(at - from <= frame.interval);
+      assert.equal(await roundsToCatchUp(), 1);
     },
   },
   lost: {
-    says: /Most rumors miss a few .* die out early.* reaches all 16/,
+    says: /^Turn on Anti-entropy.* about one run in ten/,
     async does() {
-      const reaches = await repeat(8, async () => (await injectUntil('quiet')).frame.knows);
       await press('antiEntropy');
-      assert.equal((await waitFor('all know')).frame.knows, 16);
-      return reaches;
+      await repeat(3, async () => {
+        assert.equal((await injectUntil('all know')).frame.knows, 16);
+        assert.match(await lastResult(), /all 16/);
+      });
     },
-    typically(reaches) {
-      assert.ok(share(reaches, (reach) => reach >= 10 && reach < 16) > 0.5);
-      assert.ok(Math.min(...reaches) <= 4);
-    },
-  },
-  whispers: {
-    says: /Typically 12 to 14, and rarely all 15/,
-    does: () => repeat(20, async () => (await injectUntil('quiet')).frame.knows),
-    typically(reaches) {
-      assertBetween(reaches[0], 12, 14);
-      assert.ok(share(reaches, (reach) => reach >= 12 && reach <= 14) > 0.5);
-      assert.ok(share(reaches, (reach) => reach === 15) <= 0.2);
+    async misses() {
+      const reaches = await repeat(3, async () => (await injectUntil('quiet')).frame.knows);
+      // Idle nodes draw no random numbers, so every student gets these rumors. The first must fit the lesson's answer.
+      assertBetween(reaches[0], 9, 15);
     },
   },
   diagram: {
@@ -174,14 +204,20 @@ const TASKS = {
     },
   },
   merge: {
-    says: /total is 5: node 1 has counted 3, and node 2 has counted 2/,
+    says: /^Inject twice: node 1 then counts 3, and node 2 counts 2\. Node 1 reads only 4/,
     async does() {
-      await repeat(2, () => press('inject'));
+      await press('inject');
+      assert.equal(valuesOf(await press('inject'))[0], '4');
       await press('partition');
       const end = await waitFor('10 s');
       assert.deepEqual(valuesOf(end), ['5', '5']);
       const counts = end.cards[0].rows.filter(({ id }) => id === 'update').map(({ items }) => items[0].number);
       assert.deepEqual(counts, [3, 2]);
+    },
+    async misses() {
+      assert.equal(valuesOf((await repeat(3, () => press('inject'))).at(-1))[0], '5');
+      await press('partition');
+      assert.deepEqual(valuesOf(await waitFor('10 s')), ['6', '6']);
     },
   },
   'one-way': {
@@ -203,10 +239,18 @@ const TASKS = {
     },
   },
   'split-and-heal': {
-    says: /^Only the 4 .* the other 4 after Heal/,
+    says: /^Turn Anti-entropy off\. Then partition, inject, and heal only after/,
     async does() {
+      await press('antiEntropy');
       await press('partition');
-      assert.equal((await injectUntil('60 s')).frame.knows, 4);
+      await injectUntil('quiet');
+      await press('partition');
+      assertBetween((await waitFor('60 s')).frame.knows, 1, 4);
+      assert.match(await lastResult(), /stuck at [1-4] of 8/);
+    },
+    async misses() {
+      await press('partition');
+      await injectUntil('60 s');
       await press('partition');
       assert.equal((await waitFor('all know')).frame.knows, 8);
     },
@@ -296,23 +340,43 @@ const TASKS = {
   },
 };
 
-/** Returns the first value of a slider at which a measure is zero. */
-const firstWithout = (at, measure) => [...at].find(([, typical]) => typical[measure] === 0)[0];
+/** Returns the first value of a slider that reaches a goal. The goal must be missed at the start, or it is no task. */
+function firstWhere(at, isReached) {
+  const index = [...at.values()].findIndex(isReached);
+  assert.ok(index > 0, `the goal is first reached at position ${index}`);
+  return [...at.keys()][index];
+}
+
+const firstWithout = (at, measure) => firstWhere(at, (typical) => typical[measure] === 0);
 const tenths = (value) => Math.round(10 * value) / 10;
 
 /** The tasks at a slider, which always has the same seeds. Each gets the medians by value, and returns the claim. */
 const SLIDER_TASKS = {
-  'push-pull': (at) => `No. With a 1-byte update, pull sends about ${tenths(at.get('1').share)} times`,
-  thousand: (at) => `Typically ${at.get('100').rounds} rounds, against ${at.get('10000').rounds} for 10,000`,
+  whispers(at) {
+    const whispers = firstWhere(at, ({ reached }) => reached === 15);
+    return `Typically ${whispers}, but`;
+  },
+  'push-pull': (at) => `${firstWhere(at, ({ share }) => share < 1)} bytes on this slider`,
+  thousand(at) {
+    const { rounds } = at.get('10');
+    const nodes = firstWhere(at, (typical) => typical.rounds === 2 * rounds);
+    return `Typically ${nodes} nodes: ${2 * rounds} rounds instead of ${rounds}`;
+  },
   'what-buys-speed'(at) {
-    const [low, high] = [at.get('3'), at.get('12')];
-    assert.deepEqual([low.rounds / high.rounds, high.load / low.load], [2, 4]);
-    return `twice as fast: ${high.rounds} rounds instead of ${low.rounds}, for four times the messages`;
+    const low = at.get('3');
+    const fanout = firstWhere(at, ({ rounds }) => 2 * rounds <= low.rounds);
+    const high = at.get(fanout);
+    assert.equal(high.load / low.load, 4);
+    return `${fanout} on this slider: ${high.rounds} rounds instead of ${low.rounds}, for four times the messages`;
   },
   disease(at) {
-    const [early, late] = [at.get('1'), at.get('3')];
-    assert.ok(late.sent > 2 * early.sent);
-    return `about ${late.missed} of 1,000, down from about ${10 * Math.round(early.missed / 10)}.`;
+    const k = firstWhere(at, ({ missed }) => missed < 100);
+    const [enough, more] = [at.get(k), at.get('3')];
+    const about = (value, unit) => count(unit * Math.round(value / unit));
+    return (
+      `At ${k}, about ${about(enough.sent, 1000)} messages miss about ${about(enough.missed, 5)} nodes. Going on to 3 ` +
+      `costs ${about(more.sent - enough.sent, 1000)} more messages and still misses about ${about(more.missed, 5)}.`
+    );
   },
   'who-is-alive'(at) {
     const timeout = firstWithout(at, 'mistakes');
@@ -327,8 +391,8 @@ const SLIDER_TASKS = {
     return `${Number.parseInt(skew, 10)} s on this slider`;
   },
   storm(at) {
-    assert.equal(at.get('2').victims, 1);
-    return `Yes, one in this run. At twice the rate, a refutation can wait almost ${Math.ceil(at.get('2').wait)} s`;
+    const rate = firstWhere(new Map([...at].reverse()), ({ victims }) => victims === 0);
+    return `${rate} per second in this run`;
   },
   tombstones: (at) => `${Number.parseInt(firstWithout(at, 'holders'), 10)} s on this slider`,
   consul(at) {
@@ -367,7 +431,7 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
       assert.ok(answer.includes(claim), `“${answer}” does not say “${claim}”`);
       return;
     }
-    const { says, does, typically } = TASKS[lesson.id];
+    const { says, does, misses, typically } = TASKS[lesson.id];
     assert.match(answer, says);
     t.mock.method(Math, 'random', seededRandom());
     const samples = [];
@@ -377,10 +441,16 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
       student.pressed.clear();
       const [play, ...buttons] = actionsIn('#deck');
       assert.equal(document.querySelector('#title .changes')?.textContent, undefined);
+      const stops = (app.setup.knobs.stop ?? 'never') !== 'never';
+      assert.equal(document.querySelector('#title b').textContent === 'Rumor mongering', stops);
       samples.push(...((await does(trial)) ?? []));
       const unused = buttons.filter((name) => !student.pressed.has(name));
       assert.deepEqual([play, ...unused], ['play']);
     }
     typically?.(samples);
+    if (!misses) return;
+    await beginTask(lesson);
+    app.session.pause();
+    await misses();
   });
 }

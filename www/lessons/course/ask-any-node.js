@@ -36,7 +36,7 @@ export default {
         'Node 8 is cut off, and the shop moves to {lake}.',
         'The shop moves to {lake}. Partitioned from its peers, node 8 still says {elm}.',
       ],
-      heal: ['Node 8 is reconnected.', 'Once node 8 is reconnected, all eight nodes say {lake}.'],
+      heal: ['Node 8 is reconnected.', 'These nodes never stop gossiping, so node 8 now says {lake} too.'],
       end: 'Back to one second after the first move: {stale} of 8 nodes give a stale answer.',
     },
     question: 'After one round of gossip, what will node 8 likely say?',
@@ -48,8 +48,7 @@ export default {
     },
     so: '{stale} of 8 nodes are stale.',
     why:
-      'A node answers from its own copy without checking. The copies agree again once updates stop and gossip ' +
-      'reaches every node.',
+      'A node answers from its own copy without checking. After one round, node 8 is still stale in {stale8} of runs.',
     takeaway: 'Any node can answer right away, but its answer may be old.',
     labels: { answer: 'Its answer' },
     teacher:

@@ -72,8 +72,8 @@ export default {
       always: 'Yes, in every pause over 2 s',
     },
     why:
-      'φ compares a silence with the usual gap, so the timeout adapts to the peer. Cassandra ignores gaps over 2 s, ' +
-      'so that one outage does not slow all later detection. That also limits how far it adapts.',
+      'Cassandra leaves gaps over 2 s out of its mean, so that one outage does not slow later detection. φ then ' +
+      'passes 8 after about 18 s, and only the longest pauses last that long.',
     takeaway: 'Phi accrual adapts its timeout to the gaps; Cassandra limits how far.',
     labels: {
       steady: 'Steady heartbeats',

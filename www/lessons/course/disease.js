@@ -100,9 +100,9 @@ export default {
     },
     result: '{reached}',
     why:
-      'The fewer nodes are susceptible, the more messages are duplicates. Soon nodes stop faster than new ones ' +
-      'start, and the rumor dies out.',
-    takeaway: 'If nodes stop early, a rumor dies out before it reaches everyone.',
+      'Duplicates are rare at first, so the rumor gets well past half the nodes. Then nodes stop faster than new ' +
+      'ones start, and it dies out.',
+    takeaway: 'Duplicates tell a node when to stop, but some nodes are missed.',
     labels: {
       rounds: 'Rounds',
       nodes: 'Nodes',
@@ -124,10 +124,10 @@ export default {
       label: 'Duplicates before a node stops, on average:',
       result: 'With a 1 in {value} chance of stopping, {sent} messages miss {missing} of {nodes} nodes.',
     },
-    next: 'Drag the slider to 3, so that nodes stop later. How many are still missed?',
+    next: 'Drag the slider to miss fewer than 100 nodes with the fewest messages.',
     nextAnswer:
-      'Typically about 15 of 1,000, down from about 170. Nodes spread for longer and send more than twice the ' +
-      'messages, but the rumor still dies out too early.',
+      'At 2, about 6,000 messages miss about 45 nodes. Going on to 3 costs 2,000 more messages and still misses ' +
+      'about 15.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 10; set mode push; set clock rounds; set stop coin; set k ${K}`,
   view: { color: 'spreading' },

@@ -64,10 +64,10 @@ export default {
       'node’s state. Versions come from one counter in the simulator, as if a single client numbered its writes; ' +
       'a paused node’s write gets its number on resuming. Nodes share no such counter, so independent writers ' +
       'need a merge rule.',
-    next: 'Inject five updates, waiting for 4 of 4 each time. How much does the number of rounds vary?',
+    next: 'Inject updates until one reaches all four nodes in the fewest rounds possible.',
     nextAnswer:
-      'It usually takes 2 to 4 rounds, most often 3. Peers are chosen at random, so some messages go to nodes that ' +
-      'already have the update.',
+      'Two rounds, in about one try in five. The count can at most double in a round, so both messages of round 2 ' +
+      'must reach new nodes.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 42810; set mode push; set clock rounds',
   steps: [

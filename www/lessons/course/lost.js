@@ -1,6 +1,6 @@
 import { count, words } from '../../words/words.js';
 import { COLORS } from '../growth.js';
-import { allLivingKnow, unaware } from '../reading.js';
+import { allLivingKnow, knows, unaware } from '../reading.js';
 
 const NODES = 16;
 /** Long enough for the slider's highest loss. */
@@ -8,6 +8,8 @@ const AXIS_ROUNDS = 30;
 /** @type {import('../types.js').Shown[]} */
 const WITH_PLOT = ['stage', { kind: 'plot', plot: 'coverage' }];
 const FIRST_SENDER = { traffic: { senders: [1] }, trail: true, since: 'meet' };
+/** With this seed, the rumor misses node 12, which then loses a comparison before it is repaired. */
+const ONE_GAP = { traffic: { nodes: [12] }, trail: true };
 
 /** @param {import('../types.js').Take} take */
 const roundsToAll = ({ repair: { frame } }) =>
@@ -78,8 +80,8 @@ export default {
     },
     result: 'Some: {left} in this run',
     why:
-      'A node stops after four sends, even if they were lost, so more loss leaves more gaps. Anti-entropy keeps ' +
-      'running, so loss only delays the repair.',
+      'On average, two of a node’s four sends arrive: enough to reach most nodes, but rarely all. The rumor misses ' +
+      'most in {early} of runs, and none in {complete}.',
     takeaway: 'A rumor can miss nodes. Anti-entropy finishes the job.',
     labels: {
       informed: 'Nodes that have the update',
@@ -96,21 +98,19 @@ export default {
       label: 'Packet loss',
       result: 'At {value} loss, the rumor typically misses {left} of {nodes} nodes. Anti-entropy reaches them all.',
     },
-    next: 'Inject a few rumors, one at a time. How much does their reach vary? Then try Anti-entropy.',
-    nextAnswer:
-      'Most rumors miss a few of the 16 nodes, and one can die out early, because each node stops after four sends. ' +
-      'Anti-entropy never stops, so it reaches all 16.',
+    next: 'Get three updates in a row to all 16 nodes.',
+    nextAnswer: 'Turn on Anti-entropy, which never stops. A rumor alone reaches all 16 in only about one run in ten.',
   },
   scenario:
-    `gossip 6; protocol rumor; nodes ${NODES}; seed 109; set mode push; set stop sends; set k 4; set loss 50%; ` +
+    `gossip 6; protocol rumor; nodes ${NODES}; seed 3026; set mode push; set stop sends; set k 4; set loss 50%; ` +
     'set repair-interval 2s; set clock rounds',
   view: { counts: false },
   steps: [
     { name: 'meet', does: ['inject 1 {pizza}'], until: '2 rounds', duration: 3, view: FIRST_SENDER },
     { name: 'guess', until: '2 rounds', duration: 3, asks: ['none', 'some', 'most'], view: FIRST_SENDER },
     { name: 'spread', until: 'quiet', duration: 7, reveals: true, show: WITH_PLOT },
-    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 4, show: WITH_PLOT },
-    { name: 'end', show: WITH_PLOT, view: { since: 'repair' } },
+    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 4, show: WITH_PLOT, view: ONE_GAP },
+    { name: 'end', show: WITH_PLOT, view: { ...ONE_GAP, since: 'repair' } },
   ],
   plots: { coverage: coveragePlot },
   slider: {
@@ -134,5 +134,9 @@ export default {
   holds: ({ main }) => main.spread.came && main.spread.frame.spreading === 0 && allLivingKnow(main.repair),
   picked: ({ main }) =>
     [main.meet, main.guess].every(({ deliveries }, i) => deliveries.filter(({ from }) => from === 1).length === i + 1) &&
-    unaware(main.spread) === 3 && roundsToAll(main) < 20,
+    unaware(main.spread) === 3 && !knows(main.spread, 12) && roundsToAll(main) < 20,
+  odds: {
+    early: { share: 0.164, runs: 2000, happens: ({ main }) => 2 * unaware(main.spread) >= NODES },
+    complete: { share: 0.089, runs: 2000, happens: ({ main }) => unaware(main.spread) === 0 },
+  },
 };

@@ -45,8 +45,8 @@ export default {
       four: '4',
     },
     why:
-      'Gossip delivers updates late, out of order, and more than once. A union or a maximum gives the same ' +
-      'result regardless. Data types that merge this way are CRDTs.',
+      'Adding the totals counts one increment twice, and keeping the larger total loses one. The maximum per node ' +
+      'gives 3, however late or often messages arrive.',
     takeaway: 'Replicas converge if merging ignores order and repetition.',
     labels: {
       counts: 'maximum',
@@ -58,10 +58,10 @@ export default {
       'set; removing items requires tombstones. The counter keeps the highest count from each node, so the same ' +
       'writes add up to {total}. Unlike the game of Telephone, gossip copies values exactly. Dynamo takes ' +
       'another approach: it keeps conflicting versions for the client to merge.',
-    next: 'Node 2 has incremented. Press Inject twice for node 1, then Heal. What is the total?',
+    next: 'Inject adds 1 at node 1. Make both replicas read exactly 5 after you press Heal.',
     nextAnswer:
-      'The total is 5: node 1 has counted 3, and node 2 has counted 2. The merge keeps the maximum of each node’s ' +
-      'count, so no increment is lost or counted twice.',
+      'Inject twice: node 1 then counts 3, and node 2 counts 2. Node 1 reads only 4 until the merge brings node 2’s ' +
+      'second increment.',
   },
   scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
   steps: [

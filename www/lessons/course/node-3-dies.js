@@ -39,16 +39,16 @@ export default {
       later: 'Only after node 3 restarts',
     },
     why:
-      'An update has no fixed route, so no single node can block it. A message to a crashed node is wasted, but its ' +
-      'sender picks again in the next round.',
+      'An update has no fixed route, so no relay can block it. A message to a crashed node is wasted, but its sender ' +
+      'picks again in the next round.',
     takeaway: 'Gossip routes around a crash without having to detect it.',
     teacher:
       'Messages that end at a bar were sent to the crashed node. The other nodes do not know that it is ' +
       'down and keep gossiping. Ask what would happen if every update had to pass through node 3.',
-    next: '{click} node 2 to kill it too, then press Inject. Does node 4 still get the update?',
+    next: 'Inject an update, then stop its spread with one crash. {click} a node to kill it.',
     nextAnswer:
-      'Yes, though it can take several rounds. Node 1 picks a new random peer in every round, and one pick in three ' +
-      'is node 4.',
+      'Pause, inject, and kill node 1 before it tells anyone. Once two nodes have the update, no single crash stops ' +
+      'it.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 590; set mode push; set clock rounds',
   view: { counts: false, traffic: { kinds: [] } },

@@ -23,7 +23,7 @@ export default {
         'Node 3 has crashed, with {pizza} on its disk. Now node 1 writes {sushi}.',
         'Node 3 is down, so it misses the change from {pizza} to {sushi}.',
       ],
-      guess: 'Node 3 restarts with {pizza}. All its peers are still spreading {sushi}, and no message is lost.',
+      guess: 'Node 3 restarts with {pizza}. Its peers have no send limit here, and no message is lost.',
       push: [
         'Push: each peer sends {sushi} to a random node.',
         'With push, node 3 must wait to be picked. In this round, all three peers miss it.',
@@ -41,18 +41,18 @@ export default {
       both: 'Either one',
     },
     why:
-      'Every peer is still spreading the update, so any pull succeeds. A push misses node 3 two times out of three, so all three ' +
-      'pushes miss in (2/3)³ ≈ 30% of rounds.',
+      'All three pushes miss node 3 in (2/3)³ ≈ 30% of rounds. Any pull succeeds, because these peers never stop. ' +
+      'With a send limit, node 3 could stay stale.',
     takeaway: 'While its peers are still spreading an update, a restarted node can pull it.',
     result: 'Only asking a peer (pull)',
     teacher:
       'The seed was chosen so that the first round of push misses, as it did in {missed} of {runs} runs. Pull ' +
       'needs no recovery code, and it works with an empty disk too. If nodes stop forwarding old updates, node 3 ' +
       'may never be told. That is the reason for anti-entropy, the subject of the next lesson.',
-    next: 'Press Kill, then Inject. Wait for 3 of 3, then Restart. Whom does that node pull from?',
+    next: 'Make a restarted node need more than one round to catch up.',
     nextAnswer:
-      'From a random peer, within one round. All three peers have the update, so its first pull succeeds, whichever ' +
-      'it asks.',
+      'Kill three nodes, inject, and restart one. Two pulls in three then go to a dead peer, so it usually has to ' +
+      'ask again.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 184; set mode push; set clock rounds',
   view: { counts: false },

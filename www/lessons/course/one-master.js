@@ -94,8 +94,8 @@ export default {
     },
     result: '{busiest}',
     why:
-      'With a master, every node depends on the same peer. With gossip, each picks a new peer at random every ' +
-      'second, so the load is spread out and no node is essential.',
+      'A master gets every request. With gossip, a node gets two messages a second on average. Peers are random, so ' +
+      'the unluckiest node gets several times as many.',
     takeaway: 'Gossip is slower, but has no bottleneck and no single point of failure.',
     labels: {
       seconds: 'Seconds until all know',

@@ -3,9 +3,6 @@ import { onRing } from '../places.js';
 import { allLivingKnow, parentOf } from '../reading.js';
 
 const NODES = 12;
-/** The order in which nodes crash: it widens two gaps in the ring by turns. */
-const CRASHES = [4, 10, 5, 9, 3, 11];
-const kill = (/** @type {number} */ crashes) => `kill ${CRASHES.slice(0, crashes)}`;
 /** A ring in which each node also knows its neighbors' neighbors. */
 const FOUR_PARTNERS = Array.from({ length: NODES }, (_, i) => {
   const partners = [-2, -1, 1, 2].map((offset) => ((i + offset + NODES) % NODES) + 1);
@@ -55,10 +52,6 @@ export default {
     teacher:
       'Each node still contacts one partner per round, so the extra links add no contacts. Firewall rules ' +
       'remove paths just as crashes do. No number of partners can bridge a complete network partition.',
-    slider: {
-      label: 'Crashed nodes',
-      result: 'With four partners each and {value} down, the update reaches {reached} of {live} live nodes.',
-    },
     next: '{click} two more nodes to kill them and split the ring. Then press Inject to check.',
     nextAnswer:
       'Kill a neighbor of each dead node, such as nodes 5 and 11. A link skips only one node, so two gaps of two ' +
@@ -68,22 +61,13 @@ export default {
   view: { places: PLACES, paths: 'plain', counts: false, traffic: { kinds: [] } },
   steps: [
     { name: 'ring' },
-    { name: 'guess', does: [kill(2), 'inject 1 {pizza}'], asks: ['all', 'half', 'three'] },
+    { name: 'guess', does: ['kill 4,10', 'inject 1 {pizza}'], asks: ['all', 'half', 'three'] },
     { name: 'stuck', on: 'main', until: '15 rounds', duration: 5, reveals: true },
     { name: 'more', on: 'more' },
     { name: 'bypass', on: 'more', until: '20 rounds', duration: 7 },
     { name: 'end', on: 'more' },
   ],
   casts: { more: { topology: `lists ${FOUR_PARTNERS}` } },
-  slider: {
-    setting: 'crashes',
-    values: CRASHES.map((_, index) => String(index + 1)),
-    initial: '2',
-    vary: (crashes) => ({ instead: { [kill(2)]: kill(Number(crashes)) } }),
-    measure: ({ end: { frame } }) => ({ reached: frame.knows / frame.up }),
-    claim: { reached: (shares) => shares.every((share, i) => (i < 3 ? share === 1 : share < 1)) },
-    facts: ({ end: { frame } }) => ({ reached: count(frame.knows), live: count(frame.up) }),
-  },
   facts: ({ main: { stuck } }) => ({ reached: count(stuck.frame.knows), live: count(stuck.frame.up) }),
   answer: ({ main: { stuck } }) => (allLivingKnow(stuck) ? 'all' : stuck.frame.knows > 3 ? 'half' : 'three'),
   holds: ({ main, more }) => 2 * main.stuck.frame.knows === main.stuck.frame.up && allLivingKnow(more.end),

@@ -55,7 +55,7 @@ export default {
       change: 'The corrupt version reaches every node, and {sushi} is lost.',
       restart: [
         'An operator wipes node 3.',
-        'Wiping one node at a time fails: the next message from a peer reinfects node 3.',
+        'Wiping node 3 alone fails: its peers never stop gossiping, so they reinfect it.',
       ],
       empty: 'The cure is to clear the gossiped state on all nodes at once: no corrupt copy is left.',
       checksum: [

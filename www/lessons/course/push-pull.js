@@ -144,10 +144,10 @@ export default {
       label: 'Update size in bytes',
       result: 'For a {value}-byte update, push sends {pushBytes} and pull {pullBytes}. Pull’s requests stay the same size.',
     },
-    next: 'Drag the slider to make the update tiny. Does pull still send less than push?',
+    next: 'Drag the slider to the smallest update for which pull sends fewer bytes.',
     nextAnswer:
-      'No. With a 1-byte update, pull sends about 1.6 times as many bytes as push, because its requests do not ' +
-      'shrink with the update.',
+      '50 bytes on this slider. Pull’s requests do not shrink with the update, so below that they outweigh its ' +
+      'savings.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 12; seed 6; set mode push; set clock rounds',
   steps: [

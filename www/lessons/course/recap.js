@@ -20,7 +20,7 @@ export default {
         'A third of the nodes crash, and an update starts to spread.',
         'No node is essential: gossip works with a third of them down.',
       ],
-      guess: 'All four restart, and the network splits. Nodes keep gossiping with random peers.',
+      guess: 'All four restart, and the network splits. These nodes never stop gossiping.',
       split: [
         'One side of the partition gets an update.',
         'Gossip has no deadline: a partition keeps {stale} nodes stale.',
@@ -39,8 +39,8 @@ export default {
       eventual: 'Connected nodes converge',
     },
     why:
-      'No node is special, every informed node helps, and the exchanges never stop. The price is duplicate ' +
-      'messages and stale reads.',
+      'Peers are random, so there is no order and no deadline. But the exchanges never stop, so connected nodes ' +
+      'converge.',
     takeaway: 'Use gossip when staying available matters more than agreeing instantly.',
     teacher:
       'Ask for data that suits gossip (membership, health, configuration) and data that does not (locks, ' +

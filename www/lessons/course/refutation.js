@@ -58,8 +58,8 @@ export default {
     },
     labels: { about: 'About node 3', claim: '3 {value}, v{version}' },
     why:
-      'Messages arrive out of order, and clocks disagree. But only node 3 increments its number, so a higher one is' +
-      ' newer. In a tie, “suspect” overrides “alive”.',
+      'Acks and a repeated “alive” carry the old number, and in a tie “suspect” wins. Only node 3 raises its number, ' +
+      'so a higher one is newer.',
     takeaway: 'Only the suspected node can clear its name.',
     teacher:
       'At the same incarnation, “suspect” overrides “alive”, so node 3’s late acks end no suspicion. Messages to a ' +

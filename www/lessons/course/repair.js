@@ -51,8 +51,8 @@ export default {
       five: 'Five numbers',
     },
     why:
-      'A writer numbers its updates and sends them in order, so one number per writer describes all that a ' +
-      'replica has. The price is one more round trip.',
+      '“I am behind” does not say how far. A writer sends its updates in order, so one number per writer describes ' +
+      'all that a replica has.',
     takeaway: 'Compare versions first, then send only what is missing.',
     teacher:
       'Cassandra calls these three messages SYN, ACK and ACK2. A real digest lists one version per node, and the ' +

@@ -22,7 +22,7 @@ function sendsByRound({ write, stop }) {
 export default {
   id: 'split-and-heal',
   minutes: 3,
-  nextControls: { actions: ['partition', 'inject'] },
+  nextControls: { actions: ['partition', 'inject', 'antiEntropy'] },
   terms: ['partition', 'antiEntropy'],
   words: {
     name: 'Network partitions',
@@ -63,10 +63,8 @@ export default {
     teacher:
       'This is why Cassandra, Consul, and Riak all have an anti-entropy mechanism. If nodes never stopped ' +
       'forwarding, {never} of 8 would say {sushi} after ten rounds, at the cost of endless duplicates.',
-    next: 'Anti-entropy is on. Press Partition, then Inject. How many nodes get the update?',
-    nextAnswer:
-      'Only the 4 nodes on the writer’s side. Anti-entropy cannot cross a partition either, but it reaches the ' +
-      'other 4 after Heal.',
+    next: 'Leave half of the nodes stale, even after a partition has healed.',
+    nextAnswer: 'Turn Anti-entropy off. Then partition, inject, and heal only after every node’s sends have run out.',
   },
   scenario:
     'gossip 6; protocol rumor; nodes 8; seed 20; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +

@@ -81,8 +81,8 @@ export default {
       wait: 'Wait longer',
     },
     why:
-      'One missing ack proves little, so SWIM tries other paths, then gives the node time to object. Among 20 ' +
-      'healthy nodes, each sends {swimLoad} messages per second; with heartbeats, {heartbeatLoad}.',
+      'Pinging again or waiting tests the same link, so SWIM tries other paths. Among 20 healthy nodes, each sends ' +
+      '{swimLoad} messages per second; with heartbeats, {heartbeatLoad}.',
     takeaway: 'Get a second opinion before declaring a node dead.',
     labels: { ping: 'ping + “3 {value}”', ack: 'ack + “3 {value}”' },
     teacher:

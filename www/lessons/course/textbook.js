@@ -46,13 +46,13 @@ export default {
       ],
       guess: [
         'The same crash, with gossip instead of a plan.',
-        'Gossip has no plan: every round, each informed node tells two random peers (fanout 2).',
+        'This gossip never stops: each round, informed nodes tell two random peers (fanout 2).',
       ],
       gossip: [
         'Each node is drawn below the one that told it first. Small circles are duplicates.',
         'Gossip brings {useful} new copies and {duplicates} duplicates (small circles). Not drawn: {lost} sent to node 2.',
       ],
-      end: 'The plan is cheap but fragile. Gossip reached every running node.',
+      end: 'The plan is fragile. Gossip kept sending and reached every live node.',
     },
     question: 'The plan needs 14 messages. How many will gossip need?',
     options: {

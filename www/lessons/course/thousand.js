@@ -83,10 +83,10 @@ export default {
       'log₄ N + (ln N)/3 = {doubling} + {ending} rounds (Pittel 1987). In this run, {wasted} of the messages ' +
       'were duplicates. Nearly all runs with 1,000 nodes take {expected}.',
     slider: { label: 'Nodes', result: 'The update typically reaches all {value} nodes in {typical}.' },
-    next: 'Drag the slider to 100 nodes. How many rounds do they need?',
+    next: 'Drag the slider to the size that takes twice as many rounds as 10 nodes.',
     nextAnswer:
-      'Typically 6 rounds, against 10 for 10,000 nodes. The informed nodes multiply in every round, so ten times ' +
-      'the nodes adds only about 2 rounds.',
+      'Typically 100 nodes: 6 rounds instead of 3. The informed nodes multiply, so ten times the nodes adds only 2 ' +
+      'or 3 rounds.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
   show: ['stage', { kind: 'plot', plot: 'growth' }],

@@ -89,10 +89,9 @@ export default {
       label: 'Fanout',
       result: 'Fanout {value} typically takes {typical}, and sends {load} messages per round.',
     },
-    next: 'Drag the slider to 12, four times fanout 3. Is it four times as fast?',
+    next: 'Drag the slider to the lowest fanout that halves the 8 rounds of fanout 3.',
     nextAnswer:
-      'No, only twice as fast: 4 rounds instead of 8, for four times the messages per round. Each further peer ' +
-      'saves less.',
+      '12 on this slider: 4 rounds instead of 8, for four times the messages per round. Each further peer saves less.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
   show: ['stage', { kind: 'plot', plot: 'fanouts' }],

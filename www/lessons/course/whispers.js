@@ -17,8 +17,8 @@ const TREE = { kind: 'tree', data: (/** @type {import('../types.js').Takes} */ {
 export default {
   id: 'whispers',
   minutes: 3,
-  nextControls: { actions: ['inject'] },
   terms: ['rumorMongering'],
+  nextIn: 'slider',
   words: {
     name: 'Rumor mongering',
     goal: 'Trace a rumor round by round, and explain what limits its reach.',
@@ -64,10 +64,10 @@ export default {
       label: 'Whispers per child',
       result: 'When each child tells {value}, the rumor reaches {reached} of the 15 children.',
     },
-    next: 'Press Inject to start another rumor. How many of the 15 does it reach this time?',
+    next: 'Drag the slider to the fewest whispers that reach all 15 children.',
     nextAnswer:
-      'Typically 12 to 14, and rarely all 15. Each child whispers only twice, and some whispers go to children who ' +
-      'already know.',
+      'Typically 3, but that fails in two runs out of five. More whispers make a miss rarer, yet even 5 can miss a ' +
+      'child.',
   },
   scenario: 'gossip 6; protocol rumor; nodes 15; seed 89; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   views: { tree: treeView },
@@ -83,7 +83,7 @@ export default {
   ],
   slider: {
     setting: 'fanout',
-    values: ['1', '2', '3'],
+    values: ['1', '2', '3', '4', '5'],
     initial: '2',
     vary: (whispers) => ({ knobs: { fanout: whispers, k: whispers } }),
     runs: 21,

@@ -51,8 +51,8 @@ export default {
     options: { half: 'About half', quarter: 'About a quarter', few: 'A tenth or fewer' },
     so: '{mistakes} instead of {early}.',
     why:
-      'A crash and a run of lost messages look the same: silence. Long runs of losses are rare, so waiting avoids ' +
-      'most mistakes, but it delays every verdict.',
+      'A crash and lost messages look the same: silence. Here each extra second of timeout makes mistakes five times ' +
+      'rarer, but delays every verdict.',
     takeaway: 'Every failure detector trades speed for accuracy.',
     teacher:
       'The chart shows one of the 12 pairs of nodes; the count covers them all. At 20% loss, each extra second ' +

@@ -28,7 +28,7 @@ export const title = {
     lists: 'eigener Graph',
   },
   setting: (label, value) => `${label} ${{ true: 'an', false: 'aus' }[value] ?? value.replace('..', '–')}`,
-  phrases: { 'stop never': 'hört nie auf', 'clock timers': 'Timer' },
+  phrases: { 'stop never': 'hört nie auf', 'clock timers': 'Timer', 'clock rounds': 'synchrone Runden' },
   more: (settings) => `${settings} weitere`,
   ignoresTopology: (system) => `${system} ignoriert die Topologie: Jeder Knoten erreicht jeden.`,
   nowRounds: 'Alle senden jetzt zugleich, in synchronen Runden ohne Latenz. So lassen sich Runden leicht zählen.',

@@ -36,7 +36,11 @@ export const title = {
     return `${name} ${{ true: 'on', false: 'off' }[value] ?? value.replace('..', '–')}`;
   },
   /** For values that `setting` would leave obscure. */
-  phrases: /** @type {Record<string, string>} */ ({ 'stop never': 'never stops', 'clock timers': 'timers' }),
+  phrases: /** @type {Record<string, string>} */ ({
+    'stop never': 'never stops',
+    'clock timers': 'timers',
+    'clock rounds': 'synchronous rounds',
+  }),
   /** @type {(settings: number) => string} */
   more: (settings) => `${settings} more`,
   /** @type {(system: string) => string} */

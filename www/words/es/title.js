@@ -31,7 +31,7 @@ export const title = {
     const name = label.replace(/^\p{Lu}\p{Ll}/u, (start) => start.toLowerCase());
     return `${name}: ${{ true: 'sí', false: 'no' }[value] ?? value.replace('..', '–')}`;
   },
-  phrases: { 'stop never': 'nunca se detiene', 'clock timers': 'temporizadores' },
+  phrases: { 'stop never': 'nunca se detiene', 'clock timers': 'temporizadores', 'clock rounds': 'rondas síncronas' },
   more: (settings) => `${settings} más`,
   ignoresTopology: (system) => `${system} ignora la topología: cada nodo puede hablar con cualquier otro.`,
   nowRounds: 'Ahora todos envían a la vez, en rondas síncronas sin latencia, para que sea fácil contarlas.',

@@ -23,7 +23,10 @@ export default {
       'Knoten 8 ist abgeschnitten, und der Laden zieht in den {lake}.',
       'Der Laden zieht in den {lake}. Hinter einer Partition sagt Knoten 8 weiter {elm}.',
     ],
-    heal: ['Knoten 8 ist wieder verbunden.', 'Sobald Knoten 8 wieder verbunden ist, sagen alle acht {lake}.'],
+    heal: [
+      'Knoten 8 ist wieder verbunden.',
+      'Diese Knoten hören nie auf zu senden, also sagt jetzt auch Knoten 8 {lake}.',
+    ],
     end: 'Zurück zu einer Sekunde nach dem ersten Umzug: {stale} von 8 Knoten antworten veraltet.',
   },
   question: 'Was sagt Knoten 8 wohl nach einer Runde Gossip?',
@@ -34,7 +37,7 @@ export default {
     pass: '„Weiß nicht“',
   },
   so: '{stale} von 8 sind veraltet.',
-  why: 'Ein Knoten antwortet ohne Rückfrage. Die Kopien stimmen wieder überein, sobald Gossip alle erreicht.',
+  why: 'Ein Knoten antwortet ohne Rückfrage. Nach einer Runde ist Knoten 8 in {stale8} der Läufe noch veraltet.',
   takeaway: 'Jeder Knoten antwortet sofort, aber vielleicht veraltet.',
   labels: {
     answer: 'Seine Antwort',

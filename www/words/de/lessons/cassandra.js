@@ -26,8 +26,8 @@ export default {
     always: 'Ja, in jeder Pause über 2 s',
   },
   why:
-    'φ vergleicht die Stille mit dem üblichen Abstand, der Timeout passt sich also an. Cassandra ignoriert Abstände ' +
-    'über 2 s, damit ein Ausfall die Erkennung nicht bremst. Das begrenzt die Anpassung.',
+    'Cassandra ignoriert Abstände über 2 s, damit ein Ausfall die spätere Erkennung nicht bremst. φ übersteigt 8 ' +
+    'daher nach etwa 18 s, und so lange dauern nur die längsten Pausen.',
   takeaway: 'Phi Accrual passt den Timeout an; Cassandra begrenzt das.',
   labels: {
     steady: 'Regelmäßige Heartbeats',

@@ -15,13 +15,13 @@ export default {
     ],
     guess: [
       'Derselbe Absturz, mit Gossip statt Plan.',
-      'Gossip hat keinen Plan: Pro Runde sendet jeder Informierte an zwei zufällige andere (Fanout 2).',
+      'Dieser Gossip hört nie auf: Pro Runde sendet jeder Informierte an zwei zufällige (Fanout 2).',
     ],
     gossip: [
       'Jeder Knoten steht unter dem, der ihn zuerst informiert hat. Kleine Kreise sind Duplikate.',
       'Gossip bringt {useful} neue Kopien und {duplicates} Duplikate (kleine Kreise). Nicht gezeigt: {lost} an Knoten 2.',
     ],
-    end: 'Der Plan ist billig, aber zerbrechlich. Gossip erreichte alle laufenden Knoten.',
+    end: 'Der Plan ist zerbrechlich. Gossip sendete weiter und erreichte alle laufenden Knoten.',
   },
   question: 'Der Plan braucht 14 Nachrichten. Wie viele braucht Gossip?',
   options: {

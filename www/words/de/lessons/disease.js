@@ -29,9 +29,9 @@ export default {
   },
   result: '{reached}',
   why:
-    'Je weniger Knoten anfällig sind, desto mehr Nachrichten sind Duplikate. Bald hören mehr Knoten auf als ' +
-    'anfangen, und das Gerücht stirbt aus.',
-  takeaway: 'Hören Knoten früh auf, erreicht ein Gerücht nicht alle.',
+    'Anfangs sind Duplikate selten, also kommt das Gerücht weit über die Hälfte hinaus. Dann hören mehr Knoten auf ' +
+    'als anfangen, und es stirbt aus.',
+  takeaway: 'Duplikate zeigen, wann man aufhören kann, doch einige Knoten gehen leer aus.',
   labels: {
     rounds: 'Runden',
     nodes: 'Knoten',
@@ -51,7 +51,8 @@ export default {
     label: 'Duplikate bis zum Stopp, im Mittel:',
     result: 'Stoppt 1 von {value} Duplikaten den Sender, verfehlen {sent} Nachrichten {missing} von {nodes} Knoten.',
   },
-  next: 'Zieh den Regler auf 3, damit Knoten später aufhören. Wie viele fehlen dann noch?',
+  next: 'Stell den Regler so ein, dass unter 100 Knoten fehlen, mit möglichst wenigen Nachrichten.',
   nextAnswer:
-    'Meist etwa 15 von 1.000 statt etwa 170. Die Knoten senden länger und mehr als doppelt so viel, doch das Gerücht versiegt immer noch zu früh.',
+    'Bei 2 fehlen nach etwa 6.000 Nachrichten etwa 45 Knoten. Der Schritt auf 3 kostet 2.000 Nachrichten mehr, und ' +
+    'noch immer fehlen etwa 15.',
 };

@@ -42,7 +42,8 @@ export default {
     'Die Versionen vergibt ein Zähler im Simulator, als nummerierte ein einziger Client seine Updates; ein ' +
     'angehaltener Knoten erhält die Nummer erst beim Fortsetzen. Knoten teilen keinen solchen Zähler, daher ' +
     'brauchen unabhängige Schreiber eine Merge-Regel.',
-  next: 'Drück fünfmal Eingeben und warte jeweils auf 4 von 4. Wie stark schwankt die Zahl der Runden?',
+  next: 'Gib Updates ein, bis eines alle vier Knoten in so wenigen Runden wie möglich erreicht.',
   nextAnswer:
-    'Meist sind es 2 bis 4 Runden, am häufigsten 3. Die Partner sind zufällig gewählt, also gehen manche Nachrichten an Knoten, die das Update schon haben.',
+    'Zwei Runden, etwa bei jedem fünften Versuch. Die Zahl kann sich pro Runde höchstens verdoppeln, also müssen ' +
+    'beide Nachrichten der Runde 2 neue Knoten erreichen.',
 };

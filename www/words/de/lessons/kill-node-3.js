@@ -27,13 +27,14 @@ export default {
     later: 'Erst nach Neustart von 3',
   },
   why:
-    'Ein Update hat keine feste Route, also kann kein einzelner Knoten es aufhalten. Geht eine Nachricht ins ' +
-    'Leere, wählt ihr Absender in der nächsten Runde neu.',
+    'Ein Update hat keine feste Route, also kann kein Zwischenknoten es aufhalten. Geht eine Nachricht ins Leere, ' +
+    'wählt ihr Absender in der nächsten Runde neu.',
   takeaway: 'Gossip umgeht einen Absturz, ohne ihn erkennen zu müssen.',
   teacher:
     'Nachrichten, die an einem Balken enden, gingen an den abgestürzten Knoten. Die anderen wissen nichts vom ' +
     'Absturz und machen weiter. Frag, was passiert, wenn jedes Update über Knoten 3 laufen muss.',
-  next: '{click} Knoten 2, um ihn auszuschalten, dann auf Eingeben. Erreicht das Knoten 4?',
+  next: 'Gib ein Update ein und stopp es mit einem Absturz. {click} einen Knoten, um ihn auszuschalten.',
   nextAnswer:
-    'Ja, auch wenn es mehrere Runden dauern kann. Knoten 1 wählt in jeder Runde zufällig neu und trifft in einem von drei Fällen Knoten 4.',
+    'Halte den Lauf an, gib ein Update ein und schalte Knoten 1 aus, bevor er sendet. Sobald zwei Knoten es haben, ' +
+    'stoppt es kein einzelner Absturz mehr.',
 };

@@ -28,8 +28,8 @@ export default {
   },
   result: 'Einige: {left} in diesem Lauf',
   why:
-    'Nach vier Nachrichten ist Schluss, auch wenn sie verloren gingen: mehr Verlust, mehr Lücken. Anti-Entropie ' +
-    'hört nie auf; Verlust bremst sie nur.',
+    'Im Schnitt kommen zwei von vier Nachrichten an: genug für die meisten Knoten, selten für alle. In {early} der ' +
+    'Läufe fehlen die meisten, in {complete} keiner.',
   takeaway: 'Gerüchte verfehlen Knoten. Anti-Entropie erledigt den Rest.',
   labels: {
     informed: 'Knoten mit dem Update',
@@ -46,7 +46,8 @@ export default {
     label: 'Paketverlust',
     result: 'Bei {value} Verlust verfehlt das Gerücht typisch {left} von {nodes} Knoten. Anti-Entropie erreicht alle.',
   },
-  next: 'Gib nacheinander ein paar Gerüchte ein. Wie weit kommen sie? Probier dann Anti-Entropie.',
+  next: 'Bring drei Updates in Folge zu allen 16 Knoten.',
   nextAnswer:
-    'Die meisten Gerüchte verfehlen einige der 16 Knoten, und manche versiegen früh, weil jeder nur viermal sendet. Anti-Entropie hört nie auf und erreicht alle 16.',
+    'Schalte Anti-Entropie ein, denn sie hört nie auf. Ein Gerücht allein erreicht nur etwa in jedem zehnten Lauf ' +
+    'alle 16.',
 };

@@ -25,8 +25,8 @@ export default {
     four: '4',
   },
   why:
-    'Gossip liefert Updates spät, ungeordnet und mehrfach. Vereinigung und Maximum ergeben trotzdem dasselbe: ' +
-    'Menge und Zähler sind CRDTs.',
+    'Die Summe beider Stände zählt eine Erhöhung doppelt, der größere Stand verliert eine. Das Maximum pro Knoten ' +
+    'ergibt 3, egal wie spät oder oft Nachrichten kommen.',
   takeaway: 'Beim Zusammenführen dürfen Reihenfolge und Duplikate nicht zählen.',
   labels: {
     counts: 'Maximum',
@@ -38,7 +38,8 @@ export default {
     'kann nur wachsen; zum Löschen braucht es Tombstones. Der Zähler behält pro Knoten den höchsten Stand, ' +
     'zusammen also {total}. Anders als bei „Stille Post“ werden Werte exakt kopiert. Dynamo behält stattdessen ' +
     'widersprüchliche Versionen für den Client.',
-  next: 'Knoten 2 hat erhöht. Drück zweimal Eingeben, dann Verbinden. Was ist die Summe?',
+  next: 'Eingeben zählt bei Knoten 1 um 1 hoch. Nach dem Verbinden sollen beide genau 5 zeigen.',
   nextAnswer:
-    'Die Summe ist 5: Knoten 1 hat 3 gezählt, Knoten 2 hat 2 gezählt. Der Merge behält pro Knoten das Maximum, also geht nichts verloren und nichts zählt doppelt.',
+    'Drück zweimal Eingeben: Dann hat Knoten 1 dreimal gezählt und Knoten 2 zweimal. Knoten 1 zeigt nur 4, bis der ' +
+    'Merge die zweite Erhöhung von Knoten 2 bringt.',
 };

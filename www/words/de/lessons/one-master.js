@@ -34,8 +34,8 @@ export default {
   },
   result: '{busiest}',
   why:
-    'Mit Master hängen alle vom selben Knoten ab. Bei Gossip wählt jeder jede Sekunde zufällig neu: Die Last ' +
-    'verteilt sich, und kein Knoten ist unersetzlich.',
+    'Ein Master bekommt jede Anfrage. Bei Gossip erhält ein Knoten im Schnitt zwei Nachrichten pro Sekunde. Weil der ' +
+    'Zufall wählt, sind es bei manchen ein Mehrfaches.',
   takeaway: 'Gossip ist langsamer, aber ohne Engpass und Single Point of Failure.',
   labels: {
     seconds: 'Sekunden, bis alle es wissen',

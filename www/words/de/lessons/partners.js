@@ -32,10 +32,6 @@ export default {
     'Jeder Knoten kontaktiert weiterhin einen Partner pro Runde; die Zahl der Kontakte bleibt gleich. ' +
     'Firewall-Regeln kappen Pfade genauso wie Abstürze. Eine vollständige Netzwerkpartition überbrücken ' +
     'auch noch so viele Partner nicht.',
-  slider: {
-    label: 'Abstürze',
-    result: 'Mit je vier Partnern erreicht das Update {reached} von {live} laufenden Knoten (Abstürze: {value}).',
-  },
   next: '{click} zwei weitere Knoten, deren Ausfall den Ring teilt. Prüfe es mit Eingeben.',
   nextAnswer:
     'Je einen Nachbarn der toten Knoten, etwa 5 und 11. Kanten überspringen nur einen Knoten, also teilen Zweierlücken den Ring, und das Update bleibt stecken.',

@@ -19,7 +19,7 @@ export default {
     change: 'Die verfälschte Version erreicht alle Knoten, und {sushi} geht verloren.',
     restart: [
       'Ein Admin leert Knoten 3.',
-      'Knoten einzeln zu leeren scheitert: Die nächste Nachricht steckt Knoten 3 wieder an.',
+      'Nur Knoten 3 zu leeren scheitert: Die anderen hören nie auf und stecken ihn wieder an.',
     ],
     empty: 'Es hilft nur, den Gossip-Zustand überall zugleich zu löschen: Keine falsche Kopie bleibt.',
     checksum: [

@@ -65,7 +65,8 @@ export default {
     result:
       'Bei Größe {value} sendet Push {pushBytes} und Pull {pullBytes}. Die Anfragen von Pull bleiben gleich groß.',
   },
-  next: 'Zieh den Regler auf ein winziges Update. Sendet Pull noch weniger als Push?',
+  next: 'Zieh den Regler auf das kleinste Update, bei dem Pull weniger Bytes sendet.',
   nextAnswer:
-    'Nein. Bei einem Update von 1 Byte sendet Pull etwa 1,6-mal so viele Bytes wie Push, weil die Anfragen nicht mit dem Update schrumpfen.',
+    '50 Bytes auf diesem Regler. Die Anfragen von Pull schrumpfen nicht mit dem Update, also kosten sie darunter ' +
+    'mehr, als Pull spart.',
 };

@@ -9,7 +9,7 @@ export default {
       'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus.',
       'Kein Knoten ist unentbehrlich: Gossip läuft auch ohne ein Drittel von ihnen.',
     ],
-    guess: 'Alle vier starten neu, und das Netz zerfällt. Jeder wählt weiter zufällige Partner.',
+    guess: 'Alle vier starten neu, und das Netz zerfällt. Diese Knoten hören nie auf zu senden.',
     split: [
       'Eine Seite der Partition erhält ein Update.',
       'Gossip kennt keine Frist: In der Partition bleiben {stale} Knoten veraltet.',
@@ -28,8 +28,8 @@ export default {
     eventual: 'Verbundene Knoten konvergieren',
   },
   why:
-    'Kein Knoten ist besonders, jeder informierte hilft mit, und der Austausch endet nie. Der Preis sind ' +
-    'Duplikate und veraltete Antworten.',
+    'Die Partner sind zufällig, also gibt es weder Reihenfolge noch Frist. Doch der Austausch endet nie, also ' +
+    'konvergieren verbundene Knoten.',
   takeaway: 'Nimm Gossip, wenn Verfügbarkeit vorgeht.',
   teacher:
     'Frag nach Daten, die zu Gossip passen (Mitgliedschaft, Zustand, Konfiguration), und solchen, die nicht ' +

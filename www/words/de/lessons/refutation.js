@@ -40,8 +40,8 @@ export default {
     claim: '3 {value}, v{version}',
   },
   why:
-    'Nachrichten überholen sich, Uhren weichen ab. Aber nur Knoten 3 erhöht seine Nummer: Die höhere ist neuer. ' +
-    'Bei Gleichstand gilt „verdächtig“.',
+    'Acks und ein erneutes „aktiv“ tragen die alte Nummer, und bei Gleichstand gilt „verdächtig“. Nur Knoten 3 erhöht ' +
+    'sie: Die höhere ist neuer.',
   takeaway: 'Nur der verdächtigte Knoten kann sich entlasten.',
   teacher:
     'Bei gleicher Inkarnation schlägt „verdächtig“ die Aussage „aktiv“; die späten Acks von Knoten 3 beenden also ' +

@@ -29,8 +29,8 @@ export default {
     five: 'Fünf Zahlen',
   },
   why:
-    'Ein Schreiber nummeriert seine Updates und sendet sie der Reihe nach. Eine Zahl pro Schreiber beschreibt ' +
-    'daher alles. Das kostet einen Roundtrip.',
+    '„Mir fehlt etwas“ sagt nicht, wie viel. Ein Schreiber sendet seine Updates der Reihe nach, also beschreibt ' +
+    'eine Zahl pro Schreiber alles.',
   takeaway: 'Erst Versionen vergleichen, dann nur Fehlendes senden.',
   teacher:
     'Cassandra nennt diese drei Nachrichten SYN, ACK und ACK2. Ein echter Digest nennt eine Version pro Knoten, ' +

@@ -9,7 +9,7 @@ export default {
       'Knoten 3 ist abgestürzt, mit {pizza} auf der Platte. Nun schreibt Knoten 1 {sushi}.',
       'Knoten 3 ist ausgefallen und verpasst den Wechsel von {pizza} zu {sushi}.',
     ],
-    guess: 'Knoten 3 startet mit {pizza} neu. Alle anderen verbreiten noch {sushi}, und nichts geht verloren.',
+    guess: 'Knoten 3 startet mit {pizza} neu. Die anderen senden hier ohne Limit, und nichts geht verloren.',
     push: [
       'Push: Jeder sendet {sushi} an einen zufälligen Knoten.',
       'Bei Push muss Knoten 3 warten, bis er gewählt wird. In dieser Runde verfehlen ihn alle drei.',
@@ -27,15 +27,16 @@ export default {
     both: 'Mit jedem von beiden',
   },
   why:
-    'Alle verbreiten das Update noch, also gelingt jeder Pull. Ein Push verfehlt Knoten 3 in zwei von drei Fällen, ' +
-    'alle drei also in (2/3)³ ≈ 30 % der Runden.',
+    'Alle drei Pushes verfehlen Knoten 3 in (2/3)³ ≈ 30 % der Runden. Jeder Pull gelingt, weil hier niemand aufhört. ' +
+    'Mit Sendelimit könnte Knoten 3 veraltet bleiben.',
   takeaway: 'Solange andere ein Update verbreiten, holt es ein Knoten per Pull nach.',
   result: 'Nur durch Fragen (Pull)',
   teacher:
     'Der Seed ist so gewählt, dass die erste Runde Push Knoten 3 verfehlt, wie in {missed} von {runs} Läufen. Pull ' +
     'braucht keinen eigenen Code zum Aufholen und klappt auch mit leerer Platte. Werden alte Updates nicht mehr ' +
     'gesendet, erfährt Knoten 3 sie vielleicht nie. Dafür gibt es Anti-Entropie, das Thema der nächsten Lektion.',
-  next: 'Drück Ausschalten, Eingeben und erst bei 3 von 3 Neustart. Wen fragt dieser Knoten?',
+  next: 'Sorg dafür, dass ein neu gestarteter Knoten mehr als eine Runde zum Aufholen braucht.',
   nextAnswer:
-    'Einen zufälligen Partner, binnen einer Runde. Alle drei haben das Update, also gelingt schon der erste Pull, egal bei wem.',
+    'Schalte drei Knoten aus, gib ein Update ein und starte einen neu. Zwei von drei Pulls gehen dann ins Leere, ' +
+    'also muss er meist erneut fragen.',
 };

@@ -37,7 +37,8 @@ export default {
   teacher:
     'Deshalb haben Cassandra, Consul und Riak alle Anti-Entropie. Würden die Knoten nie aufhören zu senden, ' +
     'sagten nach zehn Runden {never} von 8 {sushi}, um den Preis endloser Duplikate.',
-  next: 'Anti-Entropie ist an. Drück auf Trennen, dann Eingeben. Wie viele erhalten das Update?',
+  next: 'Sorg dafür, dass die Hälfte der Knoten auch nach dem Ende einer Partition veraltet bleibt.',
   nextAnswer:
-    'Nur die 4 Knoten auf der Seite des Schreibers. Auch Anti-Entropie überwindet keine Partition, erreicht die anderen 4 aber nach dem Verbinden.',
+    'Schalte Anti-Entropie aus. Dann trenne das Netz, gib ein Update ein und verbinde erst, wenn kein Knoten mehr ' +
+    'sendet.',
 };

@@ -79,7 +79,7 @@ export default {
     result:
       'Bei {value}/s wartet ein Widerspruch bis zu {wait} und muss sich dann verbreiten. Für tot erklärt: {victims}.',
   },
-  next: 'Zieh den Regler auf zwei Neustarts pro Sekunde. Wird ein gesunder Knoten für tot erklärt?',
+  next: 'Zieh den Regler auf den schnellsten Rollout, bei dem niemand für tot erklärt wird.',
   nextAnswer:
-    'Ja, in diesem Lauf einer. Bei doppelter Rate kann ein Widerspruch fast 6 s in der Schlange des Servers warten und verbreitet sich zu spät.',
+    '1,5 pro Sekunde in diesem Lauf, doch diese Rate scheitert etwa in jedem sechsten Lauf. Plane eine Reserve ein.',
 };

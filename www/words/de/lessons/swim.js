@@ -34,8 +34,8 @@ export default {
     wait: 'Länger warten',
   },
   why:
-    'Ein fehlendes Ack beweist wenig: SWIM probiert andere Wege und wartet dann auf Widerspruch. Von 20 gesunden ' +
-    'Knoten sendet jeder {swimLoad} Nachrichten pro Sekunde, mit Heartbeats {heartbeatLoad}.',
+    'Erneut pingen oder warten prüft dieselbe Verbindung, also probiert SWIM andere Wege. Von 20 gesunden Knoten ' +
+    'sendet jeder {swimLoad} Nachrichten pro Sekunde, mit Heartbeats {heartbeatLoad}.',
   takeaway: 'Erst eine zweite Meinung einholen, dann für tot erklären.',
   labels: {
     ping: 'Ping + „3 {value}“',

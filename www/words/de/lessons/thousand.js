@@ -46,7 +46,8 @@ export default {
     label: 'Knoten',
     result: 'Das Update erreicht alle {value} Knoten typischerweise in {typical}.',
   },
-  next: 'Zieh den Regler auf 100 Knoten. Wie viele Runden brauchen sie?',
+  next: 'Zieh den Regler auf die Größe, die doppelt so viele Runden braucht wie 10 Knoten.',
   nextAnswer:
-    'Meist 6 Runden, gegenüber 10 bei 10.000 Knoten. Die Zahl der Informierten vervielfacht sich pro Runde, also kosten zehnmal so viele Knoten nur etwa 2 Runden mehr.',
+    'Meist 100 Knoten: 6 statt 3 Runden. Die Zahl der Informierten vervielfacht sich, also kosten zehnmal so viele ' +
+    'Knoten nur 2 oder 3 Runden mehr.',
 };

@@ -45,7 +45,8 @@ export default {
     label: 'Fanout',
     result: 'Fanout {value} braucht typisch {typical} und sendet {load} Nachrichten pro Runde.',
   },
-  next: 'Zieh den Regler auf 12, das Vierfache von Fanout 3. Geht es viermal so schnell?',
+  next: 'Zieh den Regler auf den kleinsten Fanout, der die 8 Runden von Fanout 3 halbiert.',
   nextAnswer:
-    'Nein, nur doppelt so schnell: 4 statt 8 Runden, bei viermal so vielen Nachrichten pro Runde. Jeder weitere Empfänger spart weniger.',
+    '12 auf diesem Regler: 4 statt 8 Runden, bei viermal so vielen Nachrichten pro Runde. Jeder weitere Empfänger ' +
+    'spart weniger.',
 };

@@ -43,7 +43,8 @@ export default {
     label: 'Nachrichten pro Kind',
     result: 'Sagt jedes Kind es {value}-mal weiter, erreicht das Gerücht {reached} der 15 Kinder.',
   },
-  next: 'Starte mit Eingeben ein neues Gerücht. Wie viele der 15 erreicht es diesmal?',
+  next: 'Wie oft muss jedes Kind mindestens flüstern, damit es alle 15 erfahren? Nutze den Regler.',
   nextAnswer:
-    'Meist 12 bis 14, selten alle 15. Jedes Kind flüstert nur zweimal, und manchmal zu einem, das es schon weiß.',
+    'Meist dreimal, doch das scheitert in zwei von fünf Läufen. Mehr Flüstern macht Lücken seltener, aber selbst bei ' +
+    'fünfmal kann ein Kind leer ausgehen.',
 };

@@ -33,8 +33,8 @@ export default {
   },
   so: '{mistakes} statt {early}.',
   why:
-    'Absturz und Nachrichtenverlust sehen gleich aus: Stille. Lange Verlustserien sind selten, also vermeidet ' +
-    'Warten die meisten Fehler, verzögert aber jedes Urteil.',
+    'Absturz und Nachrichtenverlust sehen gleich aus: Stille. Jede Sekunde mehr Timeout senkt hier die Fehler auf ' +
+    'ein Fünftel, verzögert aber jedes Urteil.',
   takeaway: 'Jeder Detektor wägt Tempo gegen Genauigkeit ab.',
   teacher:
     'Das Diagramm zeigt eines der 12 Knotenpaare; gezählt wird über alle. Bei 20 % Verlust teilt jede weitere ' +

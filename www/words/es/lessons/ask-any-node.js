@@ -23,7 +23,10 @@ export default {
       'El nodo 8 queda aislado, y la tienda se muda a {lake}.',
       'La tienda se muda a {lake}. Tras una partición, el nodo 8 aún dice {elm}.',
     ],
-    heal: ['El nodo 8 vuelve a conectarse.', 'Al reconectarse el nodo 8, los ocho dicen {lake}.'],
+    heal: [
+      'El nodo 8 vuelve a conectarse.',
+      'Estos nodos nunca dejan de enviar, así que el nodo 8 ya dice también {lake}.',
+    ],
     end: 'De vuelta a un segundo tras la primera mudanza: {stale} de 8 nodos dan una respuesta obsoleta.',
   },
   question: '¿Qué dirá el nodo 8 tras una ronda de gossip?',
@@ -34,7 +37,7 @@ export default {
     pass: '«No lo sé»',
   },
   so: '{stale} de 8 están obsoletos.',
-  why: 'Un nodo responde sin consultar. Las copias vuelven a coincidir cuando el gossip llega a todos.',
+  why: 'Un nodo responde sin consultar. Tras una ronda, el nodo 8 sigue atrasado en el {stale8} de los casos.',
   takeaway: 'Todo nodo responde al instante, quizá con un valor viejo.',
   labels: {
     answer: 'Su respuesta',

@@ -28,8 +28,8 @@ export default {
     always: 'Sí, en todas las de más de 2 s',
   },
   why:
-    'φ compara el silencio con el intervalo habitual, así que el plazo se adapta. Cassandra ignora los de más ' +
-    'de 2 s para que un corte no retrase la detección. Eso limita cuánto se adapta.',
+    'Cassandra ignora los intervalos de más de 2 s para que un corte no retrase la detección. Así, φ pasa de 8 tras ' +
+    'unos 18 s, y solo las pausas más largas duran tanto.',
   takeaway: 'Phi accrual adapta su plazo; Cassandra limita cuánto.',
   labels: {
     steady: 'Latidos regulares',

@@ -15,13 +15,13 @@ export default {
     ],
     guess: [
       'La misma caída, con gossip en vez de un plan.',
-      'El gossip no tiene plan: en cada ronda, cada nodo informado avisa a dos al azar (fanout 2).',
+      'Este gossip nunca para: en cada ronda, cada nodo informado avisa a dos al azar (fanout 2).',
     ],
     gossip: [
       'Cada nodo aparece bajo el que le avisó primero. Los círculos pequeños son duplicados.',
       'Gossip entrega {useful} copias nuevas y {duplicates} duplicados (círculos pequeños). No se ven {lost} al nodo 2.',
     ],
-    end: 'El plan es barato pero frágil. El gossip llegó a todos los nodos activos.',
+    end: 'El plan es frágil. El gossip siguió enviando y llegó a todos los nodos activos.',
   },
   question: 'El plan usa 14 mensajes. ¿Cuántos usará el gossip?',
   options: {

@@ -29,9 +29,9 @@ export default {
   },
   result: '{reached}',
   why:
-    'Cuantos menos susceptibles hay, más mensajes son duplicados. Pronto paran más nodos de los que empiezan, y el ' +
-    'rumor se extingue.',
-  takeaway: 'Si los nodos paran pronto, el rumor no llega a todos.',
+    'Al principio hay pocos duplicados, así que el rumor pasa de sobra de la mitad. Luego paran más nodos de los que ' +
+    'empiezan, y se extingue.',
+  takeaway: 'Los duplicados indican cuándo parar, pero algunos nodos quedan fuera.',
   labels: {
     rounds: 'Rondas',
     nodes: 'Nodos',
@@ -51,7 +51,7 @@ export default {
     label: 'Duplicados hasta parar, de media:',
     result: 'Si se para 1 vez de cada {value}, {sent} mensajes omiten {missing} de {nodes} nodos.',
   },
-  next: 'Lleva el deslizador a 3 para que los nodos paren más tarde. ¿Cuántos siguen faltando?',
+  next: 'Ajusta el deslizador para que falten menos de 100 nodos, con el mínimo de mensajes.',
   nextAnswer:
-    'Suelen faltar unos 15 de 1000, en vez de unos 170. Los nodos difunden más tiempo y envían más del doble de mensajes, pero el rumor aún se extingue antes de tiempo.',
+    'Con 2, unos 6000 mensajes dejan fuera a unos 45 nodos. Subir a 3 cuesta 2000 mensajes más, y aún faltan unos 15.',
 };

@@ -42,7 +42,8 @@ export default {
     'ese estado. Las versiones salen de un contador del simulador, como si un solo cliente numerara sus escrituras; ' +
     'la de un nodo en pausa se numera al reanudarlo. Los nodos no comparten tal contador, así que los escritores ' +
     'independientes necesitan una regla de fusión.',
-  next: 'Pulsa Contar y espera a 4 de 4, cinco veces. ¿Cuál es el mínimo de rondas, y el máximo?',
+  next: 'Pulsa Contar hasta que un valor llegue a los cuatro nodos en el mínimo posible de rondas.',
   nextAnswer:
-    'Suele tardar de 2 a 4 rondas; lo más frecuente son 3. Los destinos se eligen al azar, así que algunos mensajes van a nodos que ya tienen la actualización.',
+    'Dos rondas, más o menos en un intento de cada cinco. Los informados como mucho se duplican por ronda, así que ' +
+    'los dos mensajes de la ronda 2 deben llegar a nodos nuevos.',
 };

@@ -27,13 +27,14 @@ export default {
     later: 'Solo si vuelve el nodo 3',
   },
   why:
-    'No hay una ruta fija, así que ningún nodo puede bloquearla. Un mensaje a un nodo caído se pierde, pero su ' +
-    'emisor vuelve a elegir en la siguiente ronda.',
+    'No hay una ruta fija que un intermediario pueda bloquear. Un mensaje a un nodo caído se pierde, pero su emisor ' +
+    'vuelve a elegir en la siguiente ronda.',
   takeaway: 'El gossip esquiva una caída sin tener que detectarla.',
   teacher:
     'Los mensajes que acaban en una barra iban al nodo caído. Los demás no saben que ha caído y siguen adelante. ' +
     'Pregunta qué ocurriría si todo tuviera que pasar por el nodo 3.',
-  next: '{click} el nodo 2 para apagarlo y pulsa Contar. ¿Le llega el valor al nodo 4?',
+  next: 'Pulsa Contar y frena la difusión con una sola caída. {click} un nodo para apagarlo.',
   nextAnswer:
-    'Sí, aunque puede tardar varias rondas. El nodo 1 elige un destino al azar en cada ronda, y una de cada tres veces es el nodo 4.',
+    'Pausa, pulsa Contar y apaga el nodo 1 antes de que avise a nadie. Cuando dos nodos tienen el valor, una sola ' +
+    'caída ya no lo detiene.',
 };

@@ -28,8 +28,8 @@ export default {
   },
   result: 'Algunos: {left} esta vez',
   why:
-    'Un nodo para tras cuatro envíos, aunque se pierdan: más pérdidas, más huecos. La antientropía nunca se ' +
-    'detiene; las pérdidas solo la retrasan.',
+    'De media llegan dos de cada cuatro envíos: basta para la mayoría, rara vez para todos. Falta la mayoría en el ' +
+    '{early} de los casos, y nadie en el {complete}.',
   takeaway: 'Un rumor puede omitir nodos. La antientropía lo completa.',
   labels: {
     informed: 'Nodos con la actualización',
@@ -46,7 +46,7 @@ export default {
     label: 'Pérdida de paquetes',
     result: 'Con {value} de pérdidas, el rumor suele omitir {left} de {nodes} nodos. La antientropía llega a todos.',
   },
-  next: 'Cuenta varios rumores, de uno en uno. ¿Cuánto varía su alcance? Luego prueba Antientropía.',
+  next: 'Haz que tres valores seguidos lleguen a los 16 nodos.',
   nextAnswer:
-    'Un rumor suele dejar fuera a algunos de los 16 nodos y puede extinguirse pronto, pues cada nodo para tras cuatro envíos. La antientropía nunca para y llega a los 16.',
+    'Activa Antientropía, que nunca para. Un rumor por sí solo llega a los 16 más o menos una vez de cada diez.',
 };

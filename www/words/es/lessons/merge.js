@@ -25,8 +25,8 @@ export default {
     four: '4',
   },
   why:
-    'El gossip entrega tarde, en desorden y con duplicados. La unión y el máximo siempre dan lo mismo: el ' +
-    'conjunto y el contador son CRDT.',
+    'Sumar los totales cuenta un incremento dos veces, y tomar el mayor pierde uno. El máximo por nodo da 3, aunque ' +
+    'los mensajes lleguen tarde o repetidos.',
   takeaway: 'La fusión no debe depender del orden ni de los duplicados.',
   labels: {
     counts: 'máximo',
@@ -38,7 +38,8 @@ export default {
     'crece; para borrar hacen falta lápidas. El contador guarda la cuenta más alta de cada nodo, que suman ' +
     '{total}. A diferencia del teléfono roto, los valores se copian tal cual. Dynamo, en cambio, guarda las ' +
     'versiones en conflicto para el cliente.',
-  next: 'El nodo 2 ya sumó. Pulsa Contar dos veces y luego Reconectar. ¿Cuál es el total?',
+  next: 'Contar suma 1 en el nodo 1. Haz que ambas réplicas marquen justo 5 tras pulsar Reconectar.',
   nextAnswer:
-    'El total es 5: el nodo 1 ha contado 3, y el nodo 2 ha contado 2. La fusión guarda el máximo de cada nodo, así que nada se pierde ni se cuenta dos veces.',
+    'Pulsa Contar dos veces: el nodo 1 lleva entonces 3, y el nodo 2 lleva 2. El nodo 1 solo marca 4 hasta que la ' +
+    'fusión trae el segundo incremento del nodo 2.',
 };

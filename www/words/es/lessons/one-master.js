@@ -34,8 +34,8 @@ export default {
   },
   result: '{busiest}',
   why:
-    'Con maestro, todos dependen del mismo nodo. Con gossip, cada uno elige otro al azar cada segundo: la carga ' +
-    'se reparte y ningún nodo es imprescindible.',
+    'Un maestro recibe todas las peticiones. Con gossip, un nodo recibe dos mensajes por segundo de media. Como ' +
+    'decide el azar, alguno recibe varias veces más.',
   takeaway: 'El gossip es más lento, pero sin cuello de botella ni punto único de fallo.',
   labels: {
     seconds: 'Segundos hasta que todos lo saben',

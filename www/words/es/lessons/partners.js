@@ -31,10 +31,6 @@ export default {
   teacher:
     'Cada nodo sigue contactando con un vecino por ronda, así que no hay más contactos. Un cortafuegos ' +
     'elimina caminos igual que una caída. Ningún número de vecinos salva una partición de red completa.',
-  slider: {
-    label: 'Nodos caídos',
-    result: 'Con cuatro vecinos, el valor llega a {reached} de {live} nodos vivos (caídas: {value}).',
-  },
   next: '{click} otros dos nodos para apagarlos y partir el anillo. Compruébalo con Contar.',
   nextAnswer:
     'Apaga un vecino de cada nodo muerto, como el 5 y el 11. Un enlace solo salta un nodo: dos huecos de dos parten el anillo, y la actualización se queda en su lado.',

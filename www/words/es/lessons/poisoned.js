@@ -19,7 +19,7 @@ export default {
     change: 'La versión corrupta llega a todos los nodos, y {sushi} se pierde.',
     restart: [
       'Un operador vacía el nodo 3.',
-      'Vaciar los nodos de uno en uno no sirve: el siguiente mensaje reinfecta el nodo 3.',
+      'Vaciar solo el nodo 3 no sirve: los demás nunca dejan de enviar y lo reinfectan.',
     ],
     empty: 'El remedio es borrar el estado del gossip en todos a la vez: no queda copia corrupta.',
     checksum: [

@@ -64,7 +64,8 @@ export default {
     label: 'Tamaño del valor en bytes',
     result: 'Con tamaño {value}, push envía {pushBytes} y pull {pullBytes}. Las peticiones de pull no crecen.',
   },
-  next: 'Reduce al mínimo el tamaño con el deslizador. ¿Sigue pull enviando menos que push?',
+  next: 'Busca con el deslizador el menor tamaño con el que pull envía menos bytes.',
   nextAnswer:
-    'No. Con una actualización de 1 byte, pull envía unas 1,6 veces los bytes de push, porque sus peticiones no se reducen con ella.',
+    '50 bytes en este deslizador. Las peticiones de pull no se reducen con la actualización, así que por debajo ' +
+    'cuestan más de lo que pull ahorra.',
 };

@@ -9,7 +9,7 @@ export default {
       'Cae un tercio de los nodos, y un valor empieza a difundirse.',
       'Ningún nodo es esencial: el gossip funciona con un tercio de ellos caído.',
     ],
-    guess: 'Los cuatro se reinician y la red se parte. Cada nodo sigue hablando con otros al azar.',
+    guess: 'Los cuatro se reinician y la red se parte. Estos nodos nunca dejan de enviar.',
     split: [
       'Un lado de la partición recibe un valor.',
       'El gossip no tiene plazo: una partición deja {stale} nodos obsoletos.',
@@ -28,8 +28,8 @@ export default {
     eventual: 'Los nodos conectados convergen',
   },
   why:
-    'Ningún nodo es especial, todos ayudan y los intercambios nunca cesan. El precio son los duplicados y ' +
-    'las lecturas obsoletas.',
+    'Los destinos se eligen al azar: no hay orden ni plazo. Pero los intercambios nunca cesan, así que los nodos ' +
+    'conectados convergen.',
   takeaway: 'Usa gossip si prima la disponibilidad.',
   teacher:
     'Pide ejemplos de datos aptos para gossip (membresía, salud, configuración) y no aptos (bloqueos, ' +

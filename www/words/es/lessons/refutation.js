@@ -40,8 +40,8 @@ export default {
     claim: '3 {value}, v{version}',
   },
   why:
-    'Los mensajes se desordenan y los relojes difieren. Pero solo el nodo 3 sube su número: el mayor es más ' +
-    'reciente. Si empatan, gana «sospechoso».',
+    'Los acks y otro «vivo» llevan el número antiguo, y si hay empate gana «sospechoso». Solo el nodo 3 lo sube: el ' +
+    'mayor es más reciente.',
   takeaway: 'Solo el nodo sospechoso puede limpiar su nombre.',
   teacher:
     'Con la misma encarnación, «sospechoso» anula «vivo», así que los acks tardíos del nodo 3 no levantan la ' +

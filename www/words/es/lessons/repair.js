@@ -29,8 +29,8 @@ export default {
     five: 'Cinco números',
   },
   why:
-    'Cada escritor numera sus entradas y las envía en orden: un número por escritor lo describe todo. Cuesta una ' +
-    'ida y vuelta más.',
+    '«Voy atrasado» no dice cuánto. Cada escritor envía sus entradas en orden, así que un número por escritor lo ' +
+    'describe todo.',
   takeaway: 'Compara primero las versiones y envía solo lo que falta.',
   teacher:
     'Cassandra llama a estos tres mensajes SYN, ACK y ACK2. Un resumen real lleva una versión por nodo, y el ' +

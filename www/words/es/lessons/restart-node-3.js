@@ -9,7 +9,7 @@ export default {
       'El nodo 3 se ha caído, con {pizza} en su disco. Ahora el nodo 1 escribe {sushi}.',
       'El nodo 3 está caído y se pierde el cambio de {pizza} a {sushi}.',
     ],
-    guess: 'El nodo 3 reinicia con {pizza}. Los demás aún difunden {sushi}, y no se pierde ningún mensaje.',
+    guess: 'El nodo 3 reinicia con {pizza}. Aquí los demás envían sin límite, y no se pierde ningún mensaje.',
     push: [
       'Push: cada nodo envía {sushi} a otro al azar.',
       'Con push, el nodo 3 debe esperar a que lo elijan. En esta ronda, ninguno de los tres lo hace.',
@@ -27,15 +27,16 @@ export default {
     both: 'Cualquiera de los dos',
   },
   why:
-    'Los demás aún difunden el valor, así que cualquier pull sirve. Un push falla dos de cada tres veces; los tres ' +
-    'fallan en (2/3)³ ≈ 30 % de las rondas.',
+    'Los tres push fallan en (2/3)³ ≈ 30 % de las rondas. Todo pull sirve, porque aquí nadie para. Con un límite de ' +
+    'envíos, el nodo 3 podría no enterarse.',
   takeaway: 'Mientras otros difundan un cambio, un nodo reiniciado lo obtiene con pull.',
   result: 'Solo preguntar (pull)',
   teacher:
     'La semilla se eligió para que la primera ronda de push falle, como en el {missed} de {runs} ejecuciones. Pull ' +
     'no exige código de recuperación y sirve también con el disco vacío. Si los nodos dejan de reenviar valores ' +
     'antiguos, el nodo 3 quizá nunca los reciba. Para eso existe la antientropía, tema de la próxima lección.',
-  next: 'Pulsa Apagar y Contar. Espera a 3 de 3 y pulsa Encender. ¿A quién pregunta ese nodo?',
+  next: 'Haz que un nodo reiniciado necesite más de una ronda para ponerse al día.',
   nextAnswer:
-    'A un nodo al azar, en una ronda como mucho. Los tres tienen la actualización, así que su primer pull funciona, pregunte a quien pregunte.',
+    'Apaga tres nodos, pulsa Contar y enciende uno. Dos de cada tres pull van entonces a un nodo caído, así que ' +
+    'suele tener que preguntar otra vez.',
 };

@@ -37,7 +37,8 @@ export default {
   teacher:
     'Por eso Cassandra, Consul y Riak tienen antientropía. Si los nodos nunca dejaran de reenviar, {never} ' +
     'de 8 dirían {sushi} tras diez rondas, a costa de duplicados sin fin.',
-  next: 'La antientropía está activa. Pulsa Dividir y luego Contar. ¿A cuántos nodos llega?',
+  next: 'Deja desactualizada a la mitad de los nodos, incluso tras reparar una partición.',
   nextAnswer:
-    'Solo a los 4 del lado donde se escribe. La antientropía tampoco cruza una partición, pero llega a los otros 4 tras pulsar Reconectar.',
+    'Desactiva Antientropía. Luego pulsa Dividir y Contar, y reconecta solo cuando todos los nodos hayan agotado sus ' +
+    'envíos.',
 };

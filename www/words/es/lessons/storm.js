@@ -78,7 +78,7 @@ export default {
     label: 'Reinicios por segundo',
     result: 'Con {value}/s, una refutación espera hasta {wait} y aún debe difundirse. Declarados muertos: {victims}.',
   },
-  next: 'Lleva el deslizador a dos reinicios por segundo. ¿Se declara muerto algún nodo sano?',
+  next: 'Busca con el deslizador el despliegue más rápido en el que nadie es declarado muerto.',
   nextAnswer:
-    'Sí, uno en esta ejecución. Al doble de ritmo, una refutación puede esperar casi 6 s en la cola del servidor y se difunde demasiado tarde.',
+    '1,5 por segundo en esta ejecución, pero ese ritmo falla más o menos una vez de cada seis. Deja un margen.',
 };

@@ -30,8 +30,8 @@ export default {
     wait: 'Esperar más',
   },
   why:
-    'Un ack ausente prueba poco: SWIM intenta otras rutas y luego da tiempo para objetar. Entre 20 nodos sanos, ' +
-    'cada uno envía {swimLoad} mensajes por segundo; con latidos, {heartbeatLoad}.',
+    'Repetir el ping o esperar prueba el mismo enlace, así que SWIM intenta otras rutas. Entre 20 nodos sanos, cada ' +
+    'uno envía {swimLoad} mensajes por segundo; con latidos, {heartbeatLoad}.',
   takeaway: 'Pide una segunda opinión antes de declarar muerto a un nodo.',
   labels: {
     ping: 'ping + «3 {value}»',

@@ -46,7 +46,8 @@ export default {
     label: 'Nodos',
     result: 'La actualización suele llegar a los {value} nodos en {typical}.',
   },
-  next: 'Lleva el deslizador a 100 nodos. ¿Cuántas rondas necesitan?',
+  next: 'Busca con el deslizador el tamaño que tarda el doble de rondas que 10 nodos.',
   nextAnswer:
-    'Suelen ser 6 rondas, frente a 10 con 10 000 nodos. Los informados se multiplican en cada ronda, así que diez veces más nodos solo añaden unas 2 rondas.',
+    'Suelen ser 100 nodos: 6 rondas en vez de 3. Los informados se multiplican, así que diez veces más nodos solo ' +
+    'añaden 2 o 3 rondas.',
 };

@@ -45,7 +45,8 @@ export default {
     label: 'Fanout',
     result: 'El fanout {value} suele tardar {typical} y envía {load} mensajes por ronda.',
   },
-  next: 'Lleva el deslizador a 12, el cuádruple del fanout 3. ¿Es cuatro veces más rápido?',
+  next: 'Busca con el deslizador el menor fanout que reduce a la mitad las 8 rondas del fanout 3.',
   nextAnswer:
-    'No, solo el doble: 4 rondas en vez de 8, con el cuádruple de mensajes por ronda. Cada destinatario adicional ahorra menos.',
+    '12 en este deslizador: 4 rondas en vez de 8, con el cuádruple de mensajes por ronda. Cada destinatario ' +
+    'adicional ahorra menos.',
 };

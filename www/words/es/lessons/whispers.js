@@ -40,7 +40,8 @@ export default {
     label: 'Susurros por niño',
     result: 'Si cada niño se lo cuenta a {value}, el rumor llega a {reached} de los 15 niños.',
   },
-  next: 'Pulsa Contar para lanzar otro rumor. ¿A cuántos de los 15 llega esta vez?',
+  next: 'Busca con el deslizador el mínimo de susurros que llega a los 15 niños.',
   nextAnswer:
-    'Suele llegar a entre 12 y 14, y rara vez a los 15. Cada niño susurra solo dos veces, y a veces a alguien que ya lo sabe.',
+    'Suelen bastar 3, pero fallan dos de cada cinco veces. Con más susurros los fallos son más raros, pero incluso ' +
+    'con 5 puede quedar fuera un niño.',
 };

@@ -33,8 +33,8 @@ export default {
   },
   so: '{mistakes} en vez de {early}.',
   why:
-    'Una caída y varios mensajes perdidos se ven igual: silencio. Las rachas largas son raras, así que esperar ' +
-    'evita casi todos los errores, pero retrasa cada veredicto.',
+    'Una caída y varios mensajes perdidos se ven igual: silencio. Aquí, cada segundo más de plazo divide los errores ' +
+    'entre cinco, pero retrasa cada veredicto.',
   takeaway: 'Todo detector elige entre rapidez y precisión.',
   teacher:
     'El gráfico muestra uno de los 12 pares de nodos; la cuenta los abarca todos. Con un 20 % de pérdida, cada ' +
