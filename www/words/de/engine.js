@@ -143,8 +143,8 @@ export default {
   'Members probe each other, suspect unresponsive nodes and gossip membership changes (Das, Gupta, Motivala 2002). This is the memberlist variant with Lifeguard, used by Serf and Consul.':
     'Mitglieder prüfen einander, verdächtigen Knoten ohne Antwort und verbreiten Änderungen per Gossip (Das, Gupta, Motivala 2002). Dies ist memberlist mit Lifeguard, wie in Serf und Consul.',
   Profile: 'Profil',
-  "The memberlist preset: lan, wan (longer intervals and timeouts) or local (one machine). Timing settings left at 0 use the preset's values.":
-    'Die Voreinstellung von memberlist: lan, wan (längere Intervalle und Timeouts) oder local (ein Rechner). Zeiteinstellungen auf 0 übernehmen ihre Werte.',
+  "The memberlist preset: lan, wan (longer intervals and timeouts) or local (one machine). Timing settings left at 0 use the preset's values. That is the simulator's convention: memberlist takes 0 literally.":
+    'Die Voreinstellung von memberlist: lan, wan (längere Intervalle und Timeouts) oder local (ein Rechner). Zeiteinstellungen auf 0 übernehmen ihre Werte. Das ist eine Konvention des Simulators: memberlist nimmt 0 wörtlich.',
   'Failure detector': 'Fehlerdetektor',
   'plain: declare an unresponsive node dead immediately. suspicion: let it refute the suspicion first. lifeguard: add confirmations, local health and the buddy system. Each feature can also be turned off separately.':
     'plain: Ein Knoten ohne Antwort wird sofort für tot erklärt. suspicion: Er kann den Verdacht zuerst widerlegen. lifeguard: zusätzlich Bestätigungen, Local Health und Buddy-System. Jede Funktion ist einzeln abschaltbar.',
@@ -586,8 +586,8 @@ export default {
   'How long a node waits for the reply to an echo. A peer is marked up only if it replies in time.':
     'Wie lange ein Knoten auf die Antwort auf ein Echo wartet. Ein Peer gilt nur als aktiv, wenn er rechtzeitig antwortet.',
   'TCP connect timeout': 'TCP-Verbindungs-Timeout',
-  'How long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux.':
-    'Wie lange ein Knoten versucht, eine Verbindung zu öffnen, bevor er eine Sekunde wartet und neu beginnt. 0 überlässt die Grenze Linux.',
+  'How long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux, but only in the simulator: Cassandra refuses it.':
+    'Wie lange ein Knoten versucht, eine Verbindung zu öffnen, bevor er eine Sekunde wartet und neu beginnt. 0 überlässt die Grenze Linux, aber nur im Simulator: Cassandra lehnt den Wert ab.',
   'TCP user timeout': 'TCP-User-Timeout',
   'How long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
     'Wie lange gesendete Daten unbestätigt bleiben dürfen, bevor ein Knoten die Verbindung schließt und eine neue öffnet. 0 überlässt die Grenze Linux: etwa 15 Minuten.',

@@ -144,8 +144,8 @@ export default {
   'Members probe each other, suspect unresponsive nodes and gossip membership changes (Das, Gupta, Motivala 2002). This is the memberlist variant with Lifeguard, used by Serf and Consul.':
     'Los miembros se sondean, sospechan de los que no responden y propagan los cambios de membresía (Das, Gupta, Motivala 2002). Es memberlist con Lifeguard, como en Serf y Consul.',
   Profile: 'Perfil',
-  "The memberlist preset: lan, wan (longer intervals and timeouts) or local (one machine). Timing settings left at 0 use the preset's values.":
-    'El perfil de memberlist: lan, wan (intervalos y esperas mayores) o local (una máquina). Los ajustes de tiempo a 0 usan sus valores.',
+  "The memberlist preset: lan, wan (longer intervals and timeouts) or local (one machine). Timing settings left at 0 use the preset's values. That is the simulator's convention: memberlist takes 0 literally.":
+    'El perfil de memberlist: lan, wan (intervalos y esperas mayores) o local (una máquina). Los ajustes de tiempo a 0 usan sus valores. Es una convención del simulador: memberlist interpreta el 0 literalmente.',
   'plain: declare an unresponsive node dead immediately. suspicion: let it refute the suspicion first. lifeguard: add confirmations, local health and the buddy system. Each feature can also be turned off separately.':
     'plain: declara muerto de inmediato al nodo que no responde. suspicion: le deja refutar la sospecha. lifeguard: añade confirmaciones, salud local y sistema buddy. Cada función se puede desactivar por separado.',
   Suspicion: 'Sospecha',
@@ -585,8 +585,8 @@ export default {
   'How long a node waits for the reply to an echo. A peer is marked up only if it replies in time.':
     'Cuánto espera un nodo la respuesta a un eco. El otro solo se marca como activo si responde a tiempo.',
   'TCP connect timeout': 'Espera de conexión TCP',
-  'How long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux.':
-    'Cuánto tiempo intenta un nodo abrir una conexión antes de esperar un segundo y volver a empezar. 0 deja el límite a Linux.',
+  'How long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux, but only in the simulator: Cassandra refuses it.':
+    'Cuánto tiempo intenta un nodo abrir una conexión antes de esperar un segundo y volver a empezar. 0 deja el límite a Linux, pero solo en el simulador: Cassandra lo rechaza.',
   'TCP user timeout': 'Espera de usuario de TCP',
   'How long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
     'Cuánto pueden seguir sin confirmar los datos enviados antes de que un nodo cierre la conexión y abra otra. 0 deja el límite a Linux: unos 15 minutos.',
