@@ -48,6 +48,17 @@ fn a_mistake_crashes_the_node_and_says_where() {
 }
 
 #[test]
+fn a_name_from_the_openings_rule_gets_a_hint() {
+    for (name, hint) in [("reconcile", "send(peer, known)"), ("from_repair", "pseudocode"), ("spreading", "pseudocode")]
+    {
+        let run = after(3, &format!("known = {{}}\ndef on_tick():\n    print({name})\n{REST}"), 2, &[]);
+        let fault = run.inspect(NodeId::new(1)).unwrap().fault.unwrap();
+        assert!(fault.contains(&format!("NameError: name '{name}' is not defined. ")), "{fault}");
+        assert!(fault.contains(hint), "{fault}");
+    }
+}
+
+#[test]
 fn a_handler_with_too_few_parameters_is_reported_with_its_line() {
     let run = after(
         3,

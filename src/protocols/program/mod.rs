@@ -473,8 +473,20 @@ fn line_of(fault: &Fault) -> Option<u32> {
 }
 
 fn crash_reason(fault: &Fault) -> Reason {
-    let error = one_line(&fault.to_string());
+    let hint = pseudocode_hint(fault).map_or(String::new(), |hint| format!(". {hint}"));
+    let error = one_line(&format!("{fault}{hint}"));
     if matches!(fault.name, "TimeoutError" | "MemoryError") { Reason::Limit(error) } else { Reason::Error(error) }
+}
+
+/// Returns advice if an undefined name comes from the rule of rumor mongering, which students see first and copy from.
+fn pseudocode_hint(fault: &Fault) -> Option<&'static str> {
+    // An error that already suggests a similar name has a longer text, and does not match.
+    match fault.says.strip_prefix("name '")?.strip_suffix("' is not defined")? {
+        "reconcile" => Some("It is only pseudocode. Use send(peer, known), and keep the newer values in on_message."),
+        "from_repair" => Some("It is only pseudocode. To tell messages apart, put their kind in what you send."),
+        "spreading" => Some("It is only pseudocode. Create your own variable at the top, such as spreading = {}."),
+        _ => None,
+    }
 }
 
 /// Shortens a program's text to one line that cannot move a terminal's cursor or imitate a line of our own output.
