@@ -55,7 +55,7 @@ import { questionOf } from './question.js';
  * @property {(host: HTMLElement, canvases: HTMLCanvasElement[]) => Camera} camera
  * @property {(scene: Scene, x: number, y: number) => import('../engine/types.js').MessageName | null} messageAt  The message whose arrow is at a point.
  * @property {(scene: Scene, x: number, y: number) => number[] | null} linkAt  The two nodes of the link at a point.
- * @property {(context: CanvasRenderingContext2D) => { paint: (scene: Scene, anew: boolean) => void }} dots  Paints thousands faster than one by one.
+ * @property {(context: CanvasRenderingContext2D) => { paint: (scene: Scene, anew: boolean) => boolean }} dots  Paints thousands faster than one by one.
  */
 
 export class Repertoire {

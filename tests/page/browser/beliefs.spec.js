@@ -13,8 +13,9 @@ async function stand(page, second, lines) {
   await page.goto(linkTo(`gossip 1\n${lines}\n# stands at ${second}000000 us, digest 0123456789abcdef\n`));
   // No run has that digest, and the page says so when it has come there.
   await press(page, 'Close');
-  if (!(await side(page).isVisible())) await page.keyboard.press('s');
-  await expect(side(page)).toBeVisible();
+  const tabs = page.getByRole('tablist');
+  if (!(await tabs.isVisible())) await page.keyboard.press('s');
+  await expect(tabs).toBeVisible();
 }
 
 /** Ten members of which the third dies at 5 s and the seventh is frozen, so that it is wrongly suspected. */

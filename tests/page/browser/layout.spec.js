@@ -29,8 +29,8 @@ const faults = () => {
     if (one.checkVisibility() && (one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1)) found.push(`“${one.textContent}” is cut off`);
   }
   const stage = /** @type {HTMLElement} */ (document.getElementById('stage')).getBoundingClientRect();
-  // The workbench has a column on each side of the stage, and What if a panel.
-  const share = [...document.querySelectorAll('.details, #what-if-panel')].some((one) => one.checkVisibility()) ? 0.48 : 0.6;
+  // The workbench has its settings and the event list beside the stage, and What if a panel.
+  const share = [...document.querySelectorAll('.view-tabs, #what-if-panel')].some((one) => one.checkVisibility()) ? 0.48 : 0.6;
   if (stage.width < share * innerWidth) found.push(`the stage has ${Math.round((100 * stage.width) / innerWidth)}% of the width`);
   return found;
 };
@@ -44,7 +44,7 @@ for (const text of [1, 1.5]) {
     for (const presents of [false, true]) {
       for (const opens of [false, true]) {
         await expect(page.locator('html[data-presenter]')).toHaveCount(Number(presents));
-        await expect(page.locator(presents ? '#what-if' : '.details')).toBeVisible({ visible: opens });
+        await expect(page.locator(presents ? '#what-if' : '.view-tabs')).toBeVisible({ visible: opens });
         for (const [width, height] of SIZES) {
           await page.setViewportSize({ width, height });
           await expect.poll(() => page.evaluate(faults), `${width}×${height}, workbench ${opens}, presenter ${presents}`).toEqual([]);
@@ -141,9 +141,9 @@ for (const [name, run] of Object.entries(PROJECTOR_RUNS)) {
       const overlapsIn = (region) => page.locator(region).evaluate(textFaults);
       const allFaults = async () => (await Promise.all([page.evaluate(projectorFaults), ...['#over', '#foot'].map(overlapsIn)])).flat();
       const views = [
-        ['free play', [], '.story'],
-        ['the workbench', ['s'], '.details'],
-        ['Present', ['s', 'p'], 'html[data-presenter] .story'],
+        ['free play', [], '.below-count'],
+        ['the workbench', ['s'], '.view-tabs'],
+        ['Present', ['s', 'p'], 'html[data-presenter] .below-count'],
         ['What if', [','], '#what-if .setting-list'],
       ];
       const expectNoFaults = async (view) => {
@@ -174,8 +174,9 @@ test('at the end of a spread, the story does not repeat the count until the next
       return copy.textContent;
     });
   await expect(page.locator('.round-bars b').last()).toHaveText('1,000');
-  await expect.poll(shownText).not.toMatch(/1,000|rounds/);
-  await expect(page.getByRole('button', { name: /^Injected pizza at 1 ?: all 1,000 in \d+ rounds$/ })).toBeVisible();
+  await expect(page.locator('.stage-events .story')).toHaveCount(0);
+  await expect(page.locator('.stage-events .unseen')).toHaveText(/^Injected pizza at 1: all 1,000 in /);
+  await expect(page.locator('.stage-events .note')).toHaveText(/^[\d,]+ messages until all knew$/);
   await press(page, 'Inject');
   await expect.poll(shownText).toMatch(/all 1,000 in \d+ rounds/);
 });

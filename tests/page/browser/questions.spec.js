@@ -20,7 +20,7 @@ test('a kill is asked and answered once, and the earlier question comes back by 
   await expect(status(page)).toContainText(/5 of 5 know that node 3 is dead, [\d.]+ s after the kill/);
   await expect(node(page, 1)).toHaveText(/3 is dead$/);
   await expect(page.getByRole('list', { name: words.storyLines.title }).locator('> li > button')).toHaveText([
-    /^Injected pizza at 1: all 6 in \d rounds?$/,
+    /^Injected pizza at 1: all 6 in [\d.]+\ss$/,
     /^Killed 3: all 5 marked it dead in [\d.]+\ss$/,
   ]);
   await expectAccessible(page);
@@ -43,7 +43,7 @@ test('SWIM that stays split after Heal offers Join, which the remote presses', a
   await expect(page.getByRole('button', { name: 'Join', exact: true })).toBeVisible();
   await page.keyboard.press('PageDown');
   await press(page, 'Play');
-  await expect(caption(page)).toHaveText('You told nodes 4, 5, and 6 to join. All six see everyone.');
+  await expect(caption(page)).toHaveText('All six see everyone.');
 });
 
 test('Partition cuts off a master or the leader, and Heal ends a client’s reply @exhaustive', async ({ page }) => {

@@ -33,12 +33,16 @@ test('every released name in ?hide= hides its part', async ({ page }) => {
   };
   await openRun(page, 'nodes 4');
   await page.keyboard.press('s');
+  await page.locator('#views-tab-log').click();
   for (const selector of Object.values(parts)) await expect(page.locator(selector)).toBeVisible();
-  const tabs = page.locator('#details-tab-costs, #details-tab-colors, #details-tab-actions');
+  const tabs = page.locator('#views-tab-costs, #views-tab-colors, #views-tab-actions');
   await expect(tabs).toHaveCount(3);
-  await openRun(page, 'nodes 4', `?hide=${Object.keys(parts)},cost,legend`);
-  await expect(page.locator('#details-tab-events')).toBeAttached();
+  await openRun(page, 'nodes 4', '?hide=cost,legend,actions');
+  await expect(page.locator('#views-tab-log')).toBeAttached();
   await expect(tabs).toHaveCount(0);
+  await openRun(page, 'nodes 4', `?hide=${Object.keys(parts)}`);
+  await expect(page.locator('#views-tab-cluster')).toBeAttached();
+  await expect(page.locator('#views-tab-log')).toHaveCount(0);
   for (const selector of Object.values(parts)) await expect(page.locator(selector)).toHaveCSS('display', 'none');
 });
 

@@ -74,7 +74,7 @@ for (const nodes of [4, 6, 12]) {
     const third = page.getByRole('button', { name: /^Node 3,/ });
     await third.click();
     await press(page, 'Inject');
-    await expect(page.locator('#sentence')).toContainText('The gossip has died down');
+    await expect(status(page)).toContainText(/No sends left|Nobody is spreading/i);
     await press(page, 'Restart');
     await expect(page.locator('#sentence')).toContainText(words.story.lacks([3], 'pizza'));
     await expect(page.locator('#deck .proposed')).toHaveText('Anti-entropy');

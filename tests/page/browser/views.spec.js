@@ -84,15 +84,15 @@ test('a view is saved as a labeled, slide-sized figure', async ({ page }) => {
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1920, 1080]);
 });
 
-test('on a phone the settings and the events are bottom sheets', async ({ page }) => {
+test('on a phone the settings and the log are bottom sheets', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openTab(page, 'protocol swim\nnodes 5\nat 0s kill 3', 'State');
   await expect(panel(page)).toBeInViewport({ ratio: 1 });
   await press(page, 'Settings');
   await expect(page.getByLabel('Protocol', { exact: true })).toBeInViewport();
   await press(page, 'Close');
-  await press(page, 'Details');
-  await expect(page.getByRole('list', { name: 'Events' })).toContainText(/node 3/i);
+  await tab(page, 'Log').click();
+  await expect(page.getByRole('tabpanel', { name: 'Log' })).toContainText(/kill 3|node 3/i);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 

@@ -37,7 +37,7 @@ test('Compare brings the workbench back, and its Close covers no heading', async
   await expect(timeline(page)).toBeVisible();
 });
 
-test('a failure that is kept brings the workbench back, and stands in its Events tab', async ({ page }) => {
+test('a failure that is kept brings the workbench back, and stands beside the cluster', async ({ page }) => {
   await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
   await press(page, words.top.more);
   await press(page, label('findFailure'));
@@ -54,7 +54,7 @@ test('a failure that is kept brings the workbench back, and stands in its Events
   await expect(timeline(page)).toBeVisible();
 });
 
-test('on a phone, a found failure stays in view, since the Events tab is in a closed sheet', async ({ page }) => {
+test('on a phone, a found failure stays in view, since the workbench would hide it in a closed sheet', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
   await press(page, words.top.more);
@@ -69,16 +69,16 @@ test('on a phone, a found failure stays in view, since the Events tab is in a cl
   await expect(verdict).toBeVisible();
 });
 
-test('the right column’s tabs share one line, and Why? shows its whole story', async ({ page }) => {
+test('the workbench’s tabs share one line, and Why? shows its whole story', async ({ page }) => {
   await openRun(page, `${SWIM}\n# stands at 10000000 us, digest 0000000000000000`);
   await press(page, words.notice.close);
   await expect(status(page)).toContainText(words.status.found(1, 1));
   await page.keyboard.press('s');
-  const tabs = page.locator('#details').getByRole('tab');
-  await expect(tabs).toHaveCount(6);
+  const tabs = page.getByRole('tab');
+  await expect(tabs).toHaveCount(11);
   expect(await tabs.evaluateAll((all) => new Set(all.map(({ offsetTop }) => offsetTop)).size)).toBe(1);
   await tabs.first().focus();
-  for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight');
+  for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowLeft');
   await expect(page.getByRole('tabpanel', { name: words.workbench.statistics })).toBeVisible();
   await expectAccessible(page);
 

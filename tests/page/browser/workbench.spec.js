@@ -113,5 +113,5 @@ test('every sheet unfolds, nothing keeps anybody out, and it is remembered that 
   }
   await expectAccessible(page);
   await page.reload();
-  await expect(side.getByRole('tab', { name: 'Events', selected: true })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Cluster', selected: true })).toBeVisible();
 });

@@ -1,5 +1,13 @@
-// Finds the disagreements between the story, the questions and the stopwatch. Each check yields a sentence for each.
+// Finds the disagreements between the story, the questions, the stopwatch, the faces and the legend. Each check yields a
+// sentence for each.
+import '../views/document.js';
+import { isUp, NODE } from '../../../www/engine/frame.js';
 import { timedFrom } from '../../../www/engine/questions.js';
+import { colorCounts } from '../../../www/overlays/events/color-legend.js';
+import { View } from '../../../www/session/view.js';
+import { answerColoring } from '../../../www/stage/answer-coloring.js';
+import { LOOKS } from '../../../www/stage/colors.js';
+import { answerText, countLabels, hasCount, questionOf } from '../../../www/stage/question.js';
 
 /** @import { ActionQuestion, StoryCount, StoryLine } from '../../../www/engine/generated.js' */
 /** @import { Moment } from './overlaps.js' */
@@ -92,6 +100,57 @@ function* findUntoldObstacles({ lines, questions }) {
   }
 }
 
+/** Returns the question on the stage, its coloring, and each running node's look and face. */
+function pictureOf({ frame }) {
+  const question = questionOf(frame, Object.assign(new View(), { asks: true }));
+  if (!question || !hasCount(question)) return {};
+  const coloring = answerColoring(question, false);
+  const running = [...frame.state.keys()].filter((i) => isUp(frame, i) && !(frame.state[i] & NODE.FROZEN));
+  const nodes = running.map((i) => ({
+    look: coloring.look(frame, i, frame.now),
+    face: answerText(question, frame, i),
+  }));
+  return { question, coloring, nodes };
+}
+
+/** @param {Moment} moment */
+function* compareFaces(moment) {
+  const { coloring, nodes = [] } = pictureOf(moment);
+  for (const { look, face } of nodes) {
+    const hasVerdictColor = look === coloring.counted || look.fill === LOOKS.verdict.fill;
+    if (/\bdead$/.test(face) && !hasVerdictColor) yield `a face says “${face}” without the color of a verdict`;
+    if (look.fill === LOOKS.verdict.fill && !/dead$|other side$|^leaves$/.test(face)) {
+      yield `a face with the color of a verdict says “${face}”`;
+    }
+  }
+}
+
+/** The faces that add a detail to their color, or belong to the node that the action was about. */
+const DETAILED_FACE = /\d|^$|^leaves$/;
+
+/** @param {Moment} moment */
+function* compareLegend(moment) {
+  const { frame } = moment;
+  const { question, coloring, nodes } = pictureOf(moment);
+  if (!question) return;
+  const rows = coloring.legend(frame, frame.now);
+  const counted = rows.filter(({ look }) => look.fill === coloring.counted.fill && look.paused);
+  counted.push(...rows.filter(({ look }) => look === coloring.counted));
+  // A count of shards is not one of nodes.
+  if (question.kind !== 'service' && counted.reduce((sum, row) => sum + row.nodes, 0) !== question.yes) {
+    yield 'the count differs from the number of nodes with its color';
+  }
+  // The nodes are too small for words, so that the legend is shown.
+  const scene = { question, coloring, frame, clock: frame.now, letters: 20, layout: { radius: 5, style: 'ring' } };
+  for (const { label } of colorCounts(scene)) {
+    if (label === countLabels(question, 2)[0]) yield 'the legend repeats the count';
+    const { look } = rows.find((row) => row.label === label);
+    const faces = nodes.filter((node) => node.look === look && !DETAILED_FACE.test(node.face ?? ''));
+    const other = faces.find(({ face }) => face !== label);
+    if (other) yield `the legend says “${label}” of a face that says “${other.face}”`;
+  }
+}
+
 /**
  * @param {Moment} before
  * @param {Moment} after
@@ -116,7 +175,7 @@ export function comparedIn(moments) {
   return new Set(compared.map(({ id }) => id)).size;
 }
 
-const CHECKS = [compareLines, compareStopwatch, findDroppedTakeovers, findUntoldObstacles];
+const CHECKS = [compareLines, compareStopwatch, findDroppedTakeovers, findUntoldObstacles, compareFaces, compareLegend];
 
 /**
  * Yields each disagreement in a run, with the moment at which it is shown.

@@ -1,6 +1,7 @@
 // Plays a few random actions, each of which may come before the last has had its result, and records the reports.
 import { NODE } from '../../../www/engine/frame.js';
 import { durationUs } from '../../../www/engine/pace.js';
+import { stageQuestions } from '../../../www/engine/questions.js';
 import { unlessRefused } from './player.js';
 import { Random } from './random.js';
 
@@ -13,6 +14,7 @@ const FINAL_WAITS = [5, 25, 60];
 /**
  * @typedef {object} Moment
  * @property {number} now
+ * @property {import('../../../www/engine/types.js').Frame} frame
  * @property {number[]} commandTimes The times of the commands so far.
  * @property {import('../../../www/engine/generated.js').StoryLine[]} lines
  * @property {import('../../../www/engine/types.js').ActionQuestion[]} questions
@@ -36,6 +38,7 @@ function chooseCommand(random, engine, deeds) {
 
 /** @returns {Moment} */
 const momentOf = (engine, commandTimes) => ({
+  frame: Object.assign(engine.frame(engine.now()), { questions: stageQuestions(engine) }),
   now: engine.now(),
   commandTimes: [...commandTimes],
   lines: engine.story().lines,

@@ -1,4 +1,4 @@
-// What the story, the question and the stopwatch show twice agrees, however actions overlap.
+// What the story, the question, the stopwatch, the faces and the legend show twice agrees, however actions overlap.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadEngine } from '../lessons/engine.js';
@@ -22,6 +22,7 @@ const SYSTEMS = [
 
 /** Runs that once disagreed, and that few seeds produce. */
 const REGRESSIONS = [
+  'protocol swim; nodes 12; seed 1; at 1s kill 3; at 12s partition 1-6 | 7-12',
   'protocol heartbeat; nodes 6; topology star; at 1s kill 1,5',
   'protocol push-sum; nodes 6; seed 249; at 1s pause 4; at 4s kill 5; at 14s resume 4',
   'protocol redis; nodes 10; seed 1; at 1s pause 3; at 16s kill 2; at 25s kill 6',

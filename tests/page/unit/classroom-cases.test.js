@@ -31,7 +31,7 @@ test('a failover ends with the shards served, and a restart brings no quorum', a
   const scenario = 'redis; nodes 6; seed 1; at 3.309655s kill 1; at 32.048768s kill 4; at 63.520425s restart 4';
   const failover = await at(30, scenario);
   assert.match(everythingSaid(failover), /Majority: node 1 has failed.*start refusing clients.*shards are served\.$/);
-  assert.equal(everythingSaid(await at(95, scenario)), 'You restarted node 4. All three shards are served.');
+  assert.equal(everythingSaid(await at(95, scenario)), 'All three shards are served.');
 });
 
 test('a poll is told as a poll', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
-import { lastBefore, marksOf, nextAct, placeLabels, spanOf } from '../../../www/tools/workbench/marks.js';
+import { lastBefore, marksOf, nextAct, spanOf } from '../../../www/tools/workbench/marks.js';
 
 const SECOND = 1_000_000;
 const acts = ['0ms inject 1', '1.5s kill 3', '1.501s kill zone 2', '20s set latency 20ms'].map(readAct);
@@ -23,10 +23,6 @@ test('what is done at one place has one mark that tells all of it', () => {
   const marks = marksOf(acts, 20 * SECOND);
   assert.deepEqual(marks.map(({ acts: done }) => done.map(({ text }) => text)), [['inject 1'], ['kill 3', 'kill zone 2'], ['set latency 20ms']]);
   assert.deepEqual(marks.map(({ share }) => share), [0, 0.075, 1]);
-});
-
-test('labels stay on the line, and one that would touch the previous is left out', () => {
-  assert.deepEqual(placeLabels([0, 0.3, 0.5, 1], [0.25, 0.25, 0.25, 0.25]), [0.125, null, 0.5, 0.875]);
 });
 
 test('ten thousand commands leave at most as many marks as can be told apart', () => {

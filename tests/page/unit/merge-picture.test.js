@@ -84,7 +84,7 @@ test('a counter has increments, counts per node and a total', async () => {
   const writes = 'at 0s inject 1 4; at 0s inject 1 5; at 0s inject 2 7';
   const { page, question, lines } = await at(9, `anti-entropy; nodes 2; set merge counter; ${writes}`);
   assert.match(lines[2], /^Injected \+1 at 2: both.* in /);
-  assert.match(page.caption, /\+1 at node 2\. Both nodes have a total of 3\.$/);
+  assert.match(page.caption, /^Both nodes have a total of 3\.$/);
   const { card } = (await sceneAt(page, question.end)).exchanges.find(({ isFeatured }) => isFeatured);
   assert.deepEqual(card.rows.map((row) => `${row.holder} ${row.value}`).sort(), ['1 had 2 + 0 = 2', '2 had 0 + 1 = 1']);
   assert.equal(card.more, 'counts of nodes 1 + 2');

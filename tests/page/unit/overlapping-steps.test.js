@@ -291,7 +291,7 @@ test('a return is unnoticed if nobody misses the node by then, whatever came bef
 test('a node that passes on the news of a return is not said to have missed the news', async () => {
   const script = 'at 0.01375s kill 2; at 0.01375s pause 5; at 25.324473s restart 2';
   const { page } = await at(30, `heartbeats; nodes 6; seed 3202; ${script}`);
-  assert.equal(page.caption, 'You restarted node 2. All five consider node 2 alive.');
+  assert.equal(page.caption, 'All five consider node 2 alive.');
 });
 
 test('a node that has restarted since is not said to have overlooked a return', async () => {
@@ -300,7 +300,7 @@ test('a node that has restarted since is not said to have overlooked a return', 
     'heartbeat; nodes 6; at 1s kill 4; at 30s restart 4; at 40s kill 5; at 40.1s restart 5',
     true,
   );
-  assert.equal(page.caption, 'You restarted node 4. All five consider node 4 alive.');
+  assert.equal(page.caption, 'All five consider node 4 alive.');
 });
 
 test('a node that gives up its join is said to have stopped', async () => {

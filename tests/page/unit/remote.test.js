@@ -206,15 +206,15 @@ test('after reads, Backspace returns to the steps of their write', async () => {
   assert.deepEqual(timesOf(page), times);
 });
 
-test('a round under way has no bar before its first news, and the messages that brought news are counted as they arrive', async () => {
+test('a round under way has no bar before its first news, and the messages are counted only once everyone knows', async () => {
   const page = await lecture('protocol rumor; nodes 12; set clock rounds; set latency 800ms', ['inject 1']);
   await page.press('seek', page.question.start + 3.5e6);
   const column = new Column(page);
   assert.equal(stopsOf(column).at(-1).round, 3);
-  assert.equal(column.currentText(''), `round 3 · ${page.question.yes - 1} messages brought news so far`);
+  assert.equal(column.currentText(''), '');
 });
 
-test('the round beside a result is the one in which the spread ended, although a node leaves later', async () => {
+test('the count of messages ends with the spread, although a node leaves later', async () => {
   // Node 4 is the last to get the word, at 0.399 s. Node 3 exits at 1.603 s, six rounds later.
   const page = await FreePlay.start(
     'protocol serf; nodes 6; seed 6808; at 0.01375s leave 3; at 0.12716s kill 5; at 0.25656s inject 1 pizza',
@@ -223,5 +223,5 @@ test('the round beside a result is the one in which the spread ended, although a
   for (let i = 0; i < 20; i += 1) await page.tick(0);
   const column = new Column(page);
   assert.equal(stopsOf(column).at(-1).round, 7);
-  assert.equal(column.currentText(''), 'round 1 · 4 of the first 5 messages brought news');
+  assert.equal(column.currentText(''), '5 messages until all knew');
 });

@@ -3,9 +3,9 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { currentRound } from '../../../www/engine/rounds.js';
+import { currentRound, usesRounds } from '../../../www/engine/rounds.js';
 import { Column } from '../../../www/overlays/events/column.js';
-import { roundsTaken } from '../../../www/stage/question.js';
+import { roundsTaken, stopwatchOf } from '../../../www/stage/question.js';
 import { SpreadView } from '../../../www/tools/workbench/spread.js';
 import { FreePlay } from '../frames/free-play.js';
 import { glue, markupOf, WORKBENCH } from '../views/render.js';
@@ -25,9 +25,13 @@ async function roundAt(page, at) {
   const rounds = [
     roundsTaken(question, run.shown),
     isOpen ? current.round.at(-1) : current.answeredIn,
-    isOpen ? currentRound(run.shown) : Number(/(\d+) round/.exec(page.lines[0])[1]),
+    ...(isOpen ? [currentRound(run.shown)] : []),
   ];
-  assert.deepEqual(rounds, Array(3).fill(bar.round), `${JSON.stringify(page.setup)} at ${at}`);
+  const inRounds = usesRounds(page.setup.knobs);
+  const { time } = stopwatchOf(question, run.shown, inRounds);
+  if (inRounds) rounds.push(Number(/^(\d+) rounds?$/.exec(time)[1]));
+  if (!isOpen) assert.ok(page.lines[0].endsWith(` in ${time}`), `${page.lines[0]} has the stopwatch's ${time}`);
+  assert.deepEqual(rounds, Array(rounds.length).fill(bar.round), `${JSON.stringify(page.setup)} at ${at}`);
   assert.equal(current.knows.at(-1), bar.yes / run.shown.nodes);
   return bar.round;
 }
@@ -82,4 +86,25 @@ test('Chart’s axis includes an earlier run with longer rounds', async () => {
   const { rounds, earlier } = await chart.load();
   const end = earlier[0].x[earlier[0].y.indexOf(100)];
   assert.ok(end > 12 && rounds >= end, `the curve ends at ${end}, and the axis at ${rounds}`);
+});
+
+test('the same synchronous run shows the same stopwatch, whenever Inject is pressed', async () => {
+  // With two sends, the rumor dies down before it has reached everyone.
+  for (const limit of [2, 10]) {
+    const readings = [];
+    for (const ms of [1001, 1300, 1999]) {
+      const settings = `nodes 50; seed 1; set clock rounds; set stop sends; set k ${limit}`;
+      const page = await FreePlay.start(`protocol rumor; ${settings}; at ${ms}ms inject 1 pizza`);
+      const times = [];
+      for (const seconds of [3, 5, 40]) {
+        await page.run.seek(seconds * SECOND);
+        await page.tick(0);
+        times.push(stopwatchOf(page.question, page.run.shown, true).time);
+      }
+      readings.push(times);
+    }
+    assert.deepEqual(readings[0].slice(0, 2), ['2 rounds', '4 rounds']);
+    assert.match(readings[0][2], /^\d+ rounds$/);
+    assert.deepEqual(readings, Array(3).fill(readings[0]));
+  }
 });

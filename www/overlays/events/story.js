@@ -54,13 +54,15 @@ export function tellsOf(question, line) {
  * @param {StoryLine} line
  */
 export function repeatsCount(question, { result }) {
-  if (result?.type !== 'count' || result.ending !== 'answered') return false;
-  // The caption tells of a single takeover, and the stopwatch times it if it has ended the outage.
-  const times = result.takeovers.map(({ since, at }) => durationText(at - (since ?? result.since)));
-  const addsTakeovers = times.length > 1 || times.some((time) => time !== durationText(result.at - result.since));
-  if (result.outcome || result.downtime || addsTakeovers) return false;
-  const isSameCount = result.kind === question.kind && result.yes === question.yes && result.total === question.total;
-  return isSameCount && result.since === timedFrom(question) && result.at === question.end;
+  if (result?.type !== 'count' || result.ending !== question.state || result.outcome || result.downtime) return false;
+  if (result.kind !== question.kind || result.yes !== question.yes || result.total !== question.total) return false;
+  const { takeovers, repaired, down } = result;
+  // The caption says why a count is stuck.
+  if (result.ending === 'stuck') return takeovers.length + repaired.count + down.count === 0;
+  // It also tells of a single takeover, and the stopwatch times that if it has ended the outage.
+  const times = takeovers.map(({ since, at }) => durationText(at - (since ?? result.since)));
+  if (times.length > 1 || times.some((time) => time !== durationText(result.at - result.since))) return false;
+  return result.since === timedFrom(question) && result.at === question.end;
 }
 
 export class Story {

@@ -39,7 +39,7 @@ export class Dots {
     this.#context = context;
   }
 
-  /** Paints what has changed, or everything. @param {Scene} scene @param {boolean} anew */
+  /** Paints what has changed, or everything, and returns whether that was anything. @param {Scene} scene @param {boolean} anew */
   paint(scene, anew) {
     const { layout, frame, coloring, clock } = scene;
     const { width, height } = this.#context.canvas;
@@ -62,13 +62,14 @@ export class Dots {
       changed.push(i);
     }
     if (mayGlow && this.#looks.includes(GLOWING)) scene.drawn.add('glow');
-    if (changed.length === 0) return;
+    if (changed.length === 0) return false;
     const few = found < FEW * layout.count && !layout.sectors;
     const whole = anew || few !== this.#few;
     this.#few = few;
     if (whole) this.#paintAll(scene);
     else for (const i of changed) this.#repaint(scene, i);
     this.#show(scene, whole ? null : changed);
+    return true;
   }
 
   /** @param {Scene} scene */

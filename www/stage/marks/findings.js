@@ -48,11 +48,14 @@ export function drawOwnFindings(context, scene) {
   if (!narrative || layout.style === 'dots') return;
   const size = Math.min(0.75 * letters, 0.5 * layout.radius);
   const reach = layout.radius + 0.3 * size;
+  /** @type {(at: number, end: number) => number} A node at the stage's edge has no room for a badge beyond it. */
+  const inside = (at, end) => Math.max(1.1 * size, Math.min(end - 1.1 * size, at));
   for (const finding of findingsAt(narrative, frame.now)) {
     const { node, kind, at } = finding;
     if (isCleared(scene, at) || isUnrelated(scene.question, finding)) continue;
     const angle = angleOf(layout, node - 1);
-    const [x, y] = [layout.x[node - 1] + reach * Math.cos(angle), layout.y[node - 1] + reach * Math.sin(angle)];
+    const x = inside(layout.x[node - 1] + reach * Math.cos(angle), scene.size.width);
+    const y = inside(layout.y[node - 1] + reach * Math.sin(angle), scene.size.height);
     context.beginPath();
     context.arc(x, y, size, 0, 2 * Math.PI);
     context.fillStyle = palette.paper;

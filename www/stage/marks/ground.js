@@ -37,8 +37,10 @@ export class Ground {
     if (anew) this.#wipe(scene);
     this.#faces.clear();
     this.drawn.clear();
-    this.#dots.paint(scene, anew);
+    const hasPainted = this.#dots.paint(scene, anew);
     if (anew || written) this.#write(scene);
+    // The dots are copied with a margin, which may reach into the count.
+    else if (hasPainted) drawCount(this.#context, scene);
   }
 
   /**
