@@ -36,7 +36,7 @@ test('a leaving node says so during a later question, but not after its restart'
 test('a failover or an election is attributed only to its cause', async () => {
   for (const protocol of ['redis', 'consul']) {
     assert.match((await after(protocol, ['kill 1', 'pause 2', 'resume 2'], 40)).caption, /^Node \d (took over|leads)/);
-    assert.match((await after(protocol, ['kill 1'], 40)).caption, /^You killed node 1/);
+    assert.match((await after(protocol, ['kill 1'], 40)).lines[0], /^Killed (master|leader) 1: node \d /);
   }
 });
 

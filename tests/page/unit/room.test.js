@@ -62,8 +62,7 @@ const SITUATIONS = [
   ['the opening exercise', { asks: false }, 'none', []],
   ['the opening exercise after a link is cut', { isFree: false }, 'none', ['hasLinks', 'keepsLayout']],
 
-  ['the workbench, with the count on the stage', open('workbench'), 'footer', ['hasLinks']],
-  ['the workbench, with the count inside it', { ...open('workbench'), hasCount: false }, 'line', ['hasLinks']],
+  ['one of the workbench’s sheets', open('workbench'), 'footer', ['hasLinks']],
   ['the program editor', open('editor'), 'footer', []],
   ['stepping through a program', { ...open('stepper'), ...NO_COUNT }, 'list', []],
   ['a view beside the stage', open('views'), 'none', []],

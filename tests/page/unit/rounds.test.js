@@ -66,7 +66,7 @@ test('Chart counts from the update, and says so when it cannot', async () => {
 });
 
 test('a late restart does not move Chart’s mark away from the story’s rounds', async () => {
-  const page = await FreePlay.start('protocol rumor; nodes 12; at 1s kill 3; at 2s inject 1; at 30s restart 3');
+  const page = await FreePlay.start('nodes 12; set clock rounds; at 1s kill 3; at 2s inject 1; at 30s restart 3');
   await page.run.seek(60 * SECOND);
   const { current, rounds } = await new SpreadView(page).load();
   assert.equal(current.answeredIn, Number(/(\d+) round/.exec(page.lines[1])[1]));

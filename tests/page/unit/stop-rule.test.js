@@ -21,11 +21,15 @@ async function pageAt(scenario, seconds) {
 
 const captionAt = async (...args) => (await pageAt(...args)).caption;
 
-test('the caption says when the gossip has died down, which it never does without a stop rule', async () => {
+test('a screen reader hears when the gossip has died down, which it never does without a stop rule', async () => {
   // The last node hears at 10 s, and then sends in eight more rounds.
-  assert.match(await captionAt(`${RULE}; ${EXERCISE}`, 17), /All five say sushi\.$/);
-  assert.match(await captionAt(`${RULE}; ${EXERCISE}`, 19), /All five say sushi\. The gossip has died down\.$/);
-  assert.match(await captionAt(EXERCISE, 60), /All five say sushi\.$/);
+  assert.equal((await pageAt(`${RULE}; ${EXERCISE}`, 17)).spoken, 'All five say sushi.');
+  const ended = await pageAt(`${RULE}; ${EXERCISE}`, 19);
+  assert.deepEqual(
+    [ended.caption, ended.spoken],
+    ['All five say sushi.', 'All five say sushi. The gossip has died down.'],
+  );
+  assert.equal((await pageAt(EXERCISE, 60)).spoken, 'All five say sushi.');
 });
 
 test('only a restarted node that heard the rumor itself is said to have been early', async () => {
@@ -51,11 +55,15 @@ const lineOf = (scenario, seconds, size = STAGES.lesson) => {
   return ruleLineOf(stageOf(play(scenario, seconds).engine, size, view)().scene)?.texts[0];
 };
 
-test('the line explains the dots where they are legible, and otherwise counts the nodes that are spreading', () => {
+test('the line explains the dots where they are legible, and counts the spreading nodes where the count does not', () => {
   const inject = 'at 0.5s inject 1 pizza';
   assert.equal(lineOf(`nodes 12; ${RULE}; ${inject}`, 1), 'sends left: each node stops after 8');
   assert.equal(lineOf(`nodes 4; ${RULE}; ${inject}`, 1, STAGES.phone), 'sends left: each node stops after 8');
-  assert.equal(lineOf(`nodes 1000; ${RULE}; ${inject}`, 1), '2 nodes are spreading pizza (limit: 8 sends per node)');
+  assert.equal(lineOf(`nodes 1000; ${RULE}; ${inject}`, 1), 'Each node stops after 8 sends.');
+  assert.match(
+    lineOf(`nodes 1000; ${RULE}; ${inject}`, 12),
+    /^\d+ nodes are spreading pizza \(limit: 8 sends per node\)$/,
+  );
   assert.equal(lineOf(`nodes 4; set stop coin; set clock rounds; ${inject}`, 1), '2 nodes are spreading pizza');
   assert.equal(lineOf(`nodes 4; ${inject}`, 1), undefined);
 });
