@@ -71,3 +71,15 @@ test('a write quorum above the number of replicas says which value takes effect'
   assert.match((await ask(opened('dynamo'), 'w', '4')).caption, /any value above 3 acts as 3\.$/);
   assert.doesNotMatch((await ask(opened('dynamo'), 'w', '3')).caption, /acts as/);
 });
+
+test('more loss is not credited with fewer stale reads, when nearly all reads fail', async () => {
+  const { caption, rows } = await ask(opened('dynamo', { loss: '30%' }), 'loss', '50%');
+  assert.equal(caption, 'With x, requests are slower and more requests fail.');
+  assert.doesNotMatch(Object.values(rows).join(), /gain/);
+});
+
+test('a cluster that cannot fail over with either value says why', async () => {
+  // Six nodes with two replicas each have only two masters.
+  const { caption } = await ask(opened('redis', { replicas: '2' }), 'latency', '1s');
+  assert.match(caption, /service never returns either way\. .* a failover needs at least three\.$/);
+});

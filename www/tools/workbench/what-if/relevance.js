@@ -18,12 +18,23 @@ export const isAbsent = ({ before, after }) =>
   after.some(({ value }) => value === 0) &&
   [...before, ...after].every(({ kind, value }) => value === 0 || kind === 'none');
 
+/** @param {Measured} result */
+export const isEndless = ({ kind }) => kind === 'never' || kind === 'not-within';
+
+/**
+ * Whether most runs lack their outcome with both values.
+ * @param {Compared} finding
+ */
+export const isShared = ({ comparison }) => isEndless(comparison.before) && isEndless(comparison.after);
+
 /**
  * Returns the findings that the caption and the first view may state.
  * @param {Compared[]} findings
  */
 export function relevantOf(findings) {
-  const sound = findings.filter((one) => !isSymptom(one, findings) && (hasChanged(one) || !one.asked.is_extra));
+  // A harm that the setting does not aim at is told only if it has changed, or never ends.
+  const matters = (/** @type {Compared} */ one) => !one.asked.is_extra || hasChanged(one) || isShared(one);
+  const sound = findings.filter((one) => matters(one) && !isSymptom(one, findings));
   return sound.filter((finding) => !isFiller(finding, sound));
 }
 
@@ -60,6 +71,8 @@ export function isSymptom(finding, findings) {
     const failures = withId('failed-requests');
     return failures !== undefined && hasChanged(failures) && comparison.verdict !== failures.comparison.verdict;
   }
+  // A read that fails cannot be stale. That is a gain only for a setting that trades one for the other.
+  if (asked.id === 'stale-reads') return asked.is_extra && comparison.verdict === 'less' && isWorse('failed-requests');
   // Detection is a cost for settings that do not aim at it, such as loss. A bad network speeds it up only by having
   // live nodes declared dead, and nodes that are cut off count as alive only until they are noticed.
   const detection = withId('detection-time')?.asked;
