@@ -29,6 +29,8 @@ pub struct TradeOff {
     pub other_settings: &'static [(&'static str, &'static str)],
     /// The cluster size to suggest when the cluster is too small to show the setting's cost.
     pub suggested_nodes: u32,
+    /// The smallest cluster in which the setting's own experiment shows its cost at all.
+    pub(crate) needed_nodes: u32,
 }
 
 /// The highest value of a setting that a cluster can use.
@@ -102,6 +104,7 @@ impl TradeOff {
             victims: Victims::One,
             other_settings: &[],
             suggested_nodes: 0,
+            needed_nodes: 0,
         }
     }
 
@@ -123,6 +126,11 @@ impl TradeOff {
     /// Sets the cluster size to suggest when the cluster is too small to show the setting's cost.
     pub const fn suggesting_nodes(self, suggested_nodes: u32) -> Self {
         Self { suggested_nodes, ..self }
+    }
+
+    /// Sets the smallest cluster in which the setting's own experiment shows its cost at all.
+    pub(crate) const fn needing_nodes(self, needed_nodes: u32) -> Self {
+        Self { needed_nodes, ..self }
     }
 
     /// Declares that values above `cap` have no further effect.

@@ -2836,7 +2836,7 @@ export type UnusedLink = "not-neighbors" | "not-hub" | "node-down" | "partitione
 
 /** The highest value of a setting that takes effect. */
 export type ValueCap = {
-  /** The value that a higher one acts like. */
+  /** The most that the cluster can use. */
   limit: number,
   /** The name of the setting that imposes the limit, which can also be `nodes`. */
   by: string, };

@@ -115,10 +115,18 @@ pub struct Plan {
 
 /// Returns the experiment for a change, unless the runs already are that experiment.
 pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
+    plan_for(declaration(before, after, setting), before, after, setting)
+}
+
+/// Like [`plan`], but changes the cluster's size only if the experiment needs that.
+pub fn own_plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
+    plan_for(TradeOff { suggested_nodes: 0, ..declaration(before, after, setting) }, before, after, setting)
+}
+
+fn plan_for(trade_off: TradeOff, before: &Model, after: &Model, setting: &str) -> Option<Plan> {
     let (models, measures) = ([before, after], measures(before, after, setting));
     let action = measures.iter().find_map(|asked| asked.id.action())?;
     let is_required = !has_done(after, action);
-    let trade_off = declaration(before, after, setting).copied().unwrap_or(TradeOff::new("", &[]));
     let values = models.map(|model| magnitude(model, setting).unwrap_or(1.0) as u32);
     let (smaller, larger) = (values[0].min(values[1]), values[0].max(values[1]));
     // If the user's run has faults of its own, measure those rather than add another.
@@ -127,7 +135,7 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         // When one of the two runs has no replicas, a single crash is enough to show the difference.
         Some(Schedule::CrashSeries) if smaller == 0 => Schedule::CrashMaster,
         Some(schedule) => schedule,
-        None => plain(action, trade_off.schedule, &measures),
+        None => plain(action, after, &measures),
     };
     let current = before.settings.nodes.min(after.settings.nodes);
     let victims = match trade_off.victims {
@@ -160,7 +168,7 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         }
         _ if keeps_commands => current,
         _ if is_required => current.max(for_crash),
-        _ => current.max(for_crash).max(trade_off.suggested_nodes),
+        _ => current.max(for_crash).max(trade_off.needed_nodes).max(trade_off.suggested_nodes),
     };
     let victims = if schedule == Schedule::CrashSeries { (nodes / 3).min(MAX_VICTIMS) } else { victims.min(nodes) };
     let mut others = if adds_fault { trade_off.other_settings.to_vec() } else { Vec::new() };
@@ -235,11 +243,13 @@ impl Plan {
 }
 
 /// Returns the schedule that performs an action and adds no other fault.
-fn plain(action: Action, declared: Option<Schedule>, measures: &[Asked]) -> Schedule {
+fn plain(action: Action, model: &Model, measures: &[Asked]) -> Schedule {
+    let has_outage = measures.iter().any(|asked| asked.id == Measure::OutageTime);
+    let has_servers = model.trade_offs.iter().any(|trade_off| trade_off.schedule == Some(Schedule::CrashServers));
     match action {
         Action::Requests => Schedule::Requests,
-        Action::Crash if declared == Some(Schedule::CrashServers) => Schedule::CrashServers,
-        Action::Crash if measures.iter().any(|asked| asked.id == Measure::OutageTime) => Schedule::CrashMaster,
+        Action::Crash if has_outage && has_servers => Schedule::CrashServers,
+        Action::Crash if has_outage => Schedule::CrashMaster,
         Action::Crash => Schedule::Crash,
         Action::Inject | Action::Average => Schedule::Update,
         Action::ConcurrentWrites => Schedule::ConcurrentWrites,
@@ -292,7 +302,8 @@ fn shown_measure(trade_off: &TradeOff, measures: &[Asked], models: [&Model; 2]) 
     let reads_are_fresh = models.iter().all(|model| why_fresh(model) == Some(Reason::QuorumsOverlap))
         || is_brief && measures.iter().any(|asked| asked.reason == Some(Reason::AlreadyOverlap));
     let mistakes = measures.iter().find(|asked| asked.id.counts_mistakes() && !asked.is_extra);
-    let cost = measures.iter().find(|asked| trade_off.suggested_nodes > 0 && asked.role == Role::Cost);
+    let is_about_size = trade_off.suggested_nodes > 0 || trade_off.needed_nodes > 0;
+    let cost = measures.iter().find(|asked| is_about_size && asked.role == Role::Cost);
     let declared = trade_off.impacts.iter().map(|impact| impact.measure);
     let mut movable = declared.filter(|id| measures.iter().any(|asked| asked.id == *id));
     let first = movable.find(|id| !(reads_are_fresh && *id == Measure::StaleReads));

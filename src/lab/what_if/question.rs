@@ -41,7 +41,7 @@ pub struct Question {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ValueCap {
-    /// The value that a higher one acts like.
+    /// The most that the cluster can use.
     pub limit: f64,
     /// The name of the setting that imposes the limit, which can also be `nodes`.
     pub by: &'static str,
@@ -100,10 +100,10 @@ pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
     Question { measures, scope, offer, suggestion, cap: cap.filter(is_exceeded) }
 }
 
-/// Returns the trade-off whose experiment shows a change of `setting`.
-pub(super) fn declaration(before: &Model, after: &Model, setting: &str) -> Option<&'static TradeOff> {
+/// Returns the trade-off whose experiment shows a change of `setting`. It is empty if none is declared.
+pub(super) fn declaration(before: &Model, after: &Model, setting: &str) -> TradeOff {
     let of_protocols = || protocol_trade_offs(before, after).max_by_key(|trade_off| trade_off.schedule.is_some());
-    setting_trade_off(before, after, setting).or_else(of_protocols)
+    setting_trade_off(before, after, setting).or_else(of_protocols).copied().unwrap_or(TradeOff::new("", &[]))
 }
 
 /// Returns the trade-off that the protocol declares for `setting`, unless the protocol itself is being changed.
@@ -123,7 +123,7 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     let declared = setting_trade_off(before, after, setting);
     // Without a declared trade-off, as when the protocol changes, use the old protocol's measures for cluster size.
     let impacts = declared.or_else(|| choose(before, "nodes")).map_or(&[][..], |trade_off| trade_off.impacts);
-    let ask = |impact: &Impact| match declared {
+    let with_expectation = |impact: &Impact| match declared {
         Some(trade_off) if [before, after].iter().all(|model| is_capped(trade_off, model)) => {
             Asked { reason: Some(Reason::Capped), ..asked(impact.measure, impact.role) }
         }
@@ -134,9 +134,11 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
         },
         None => asked(impact.measure, impact.role),
     };
+    let ask = |impact: &Impact| Asked { is_hidden: impact.is_hidden, ..with_expectation(impact) };
+    let is_peak = |impact: &&Impact| impact.measure == Measure::BusiestNode;
     let is_load = |impact: &Impact| impact.measure == Measure::MessagesPerNode;
     let is_compared = |value| [before, after].iter().any(|model| model.settings.choice(setting) == value);
-    let modeled = impacts.iter().filter(|impact| !impact.unmodeled_value.is_some_and(is_compared));
+    let modeled = impacts.iter().filter(|impact| !is_peak(impact) && !impact.unmodeled_value.is_some_and(is_compared));
     let mut measures: Vec<_> = modeled.filter(|one| declared.is_some() || !is_load(one)).map(ask).collect();
     adapt(&mut measures, [before, after]);
     // A larger cluster sends more in total even if the load on each node is constant. During a spread, though, the
@@ -154,16 +156,14 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     if setting == "fanout" && has_rate && is_spread && has_total(before) && has_total(after) {
         measures.push(asked(Measure::TotalMessages, Role::Cost));
     }
-    // These come after the rows that the command line has always printed. `adapt` may have cut off the load.
-    let own = declared.into_iter().chain(protocol_trade_offs(before, after)).flat_map(|trade_off| trade_off.impacts);
-    measures.retain(|asked| asked.id != Measure::BusiestNode);
-    for impact in own {
+    // Later additions come last, so that the command line's rows keep their positions.
+    measures.extend(impacts.iter().filter(is_peak).map(ask));
+    for impact in protocol_trade_offs(before, after).flat_map(|trade_off| trade_off.impacts) {
         match measures.iter_mut().find(|asked| asked.id == impact.measure) {
             Some(asked) => asked.is_hidden |= impact.is_hidden,
             // `adapt` has chosen how to time a spread.
             None if impact.measure == Measure::SpreadTime => {}
-            None if declared.is_none() || impact.measure == Measure::BusiestNode => measures.push(ask(impact)),
-            None => {}
+            None => measures.push(ask(impact)),
         }
     }
     add_harms(&mut measures, [before, after]);
@@ -185,7 +185,8 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
 /// Appends each harm that both protocols declare for any setting, if the measured action can cause it.
 fn add_harms(measures: &mut Vec<Asked>, models: [&Model; 2]) {
     let action = measures.iter().find_map(|asked| asked.id.action());
-    let mistakes = if models.into_iter().any(keeps_nodes_dead) { Measure::BelievedDead } else { Measure::FalseAlarms };
+    // In a short window, a count shows the first mistakes best. It misleads only if both runs have many.
+    let mistakes = if models.into_iter().all(keeps_nodes_dead) { Measure::BelievedDead } else { Measure::FalseAlarms };
     for harm in [Measure::FailedRequests, Measure::StaleReads, Measure::OutageTime, mistakes] {
         let is_alike = |id: Measure| id == harm || id.counts_mistakes() && harm.counts_mistakes();
         let asked_ids = ids(measures);
@@ -326,13 +327,7 @@ fn is_capped(trade_off: &TradeOff, model: &Model) -> bool {
 fn cap_of(trade_off: &TradeOff, model: &Model) -> Option<ValueCap> {
     match trade_off.cap? {
         Cap::Peers => Some(ValueCap { limit: f64::from(model.settings.nodes - 1), by: "nodes" }),
-        Cap::Setting(by) => {
-            let limit = magnitude(model, by)?;
-            // The other setting may be above its own cap, as when there are more replicas than nodes.
-            let other = choose(model, by).filter(|other| other.cap == Some(Cap::Setting("nodes")) && by != "nodes");
-            let lower = other.and_then(|other| cap_of(other, model)).filter(|cap| cap.limit < limit);
-            Some(lower.unwrap_or(ValueCap { limit, by }))
-        }
+        Cap::Setting(by) => Some(ValueCap { limit: magnitude(model, by)?, by }),
     }
 }
 

@@ -11,15 +11,19 @@ use crate::report::{Caption, Card, Impact, Reason, Row, TradeOff, common};
 use crate::settings::Settings;
 use crate::time::Duration;
 
+/// The server takes part in every exchange, so its load matters more than the cluster's total.
 const TRADE_OFFS: &[TradeOff] = &[
     TradeOff::new(
         "nodes",
-        &[Impact::gain(SpreadTime, Rises).unless(Reason::TimersDominate), Impact::cost(Messages, Rises)],
+        &[
+            Impact::gain(SpreadTime, Rises).unless(Reason::TimersDominate),
+            Impact::cost(Messages, Rises).hidden(),
+            Impact::cost(BusiestNode, Rises),
+        ],
     ),
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,
     TradeOff::new("interval", &[Impact::gain(SpreadTime, Rises), Impact::cost(Bytes, Falls)]),
-    // The server takes part in every exchange, so its load matters more than the cluster's total.
     TradeOff::new(
         "protocol",
         &[Impact::gain(SpreadTime, Varies), Impact::cost(Messages, Varies).hidden(), Impact::cost(BusiestNode, Varies)],

@@ -27,8 +27,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     )
     .under(Schedule::LossCrash),
     // The traffic grows with the square of the cluster's size, which a few nodes do not show.
-    TradeOff::new("protocol", &[Impact::gain(DetectionTime, Varies), Impact::cost(Messages, Varies)])
-        .suggesting_nodes(20),
+    TradeOff::new("protocol", &[Impact::gain(DetectionTime, Varies), Impact::cost(Messages, Varies)]).needing_nodes(20),
     common::SPREAD_NODES,
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,

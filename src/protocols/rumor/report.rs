@@ -26,7 +26,8 @@ const TRADE_OFFS: &[TradeOff] = &[
         "fanout",
         &[Impact::gain(SpreadTime, Falls), Impact::cost(Messages, Rises).hidden(), Impact::cost(BusiestNode, Rises)],
     )
-    .capped_at(Cap::Peers),
+    .capped_at(Cap::Peers)
+    .suggesting_nodes(20),
     TradeOff::new(
         "mode",
         &[Impact::gain(SpreadTime, Ranked(common::MODES)), Impact::cost(Messages, Ranked(&["push", "push-pull"]))],
