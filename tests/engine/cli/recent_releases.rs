@@ -12,7 +12,7 @@ struct Release {
     json_commands: usize,
 }
 
-const RELEASES: [Release; 6] = [
+const RELEASES: [Release; 7] = [
     Release {
         commit: "c9f01bf",
         runs: &[
@@ -68,6 +68,12 @@ const RELEASES: [Release; 6] = [
         inputs: &[],
         json_commands: 4,
     },
+    Release {
+        commit: "c91aa3e",
+        runs: &["heartbeat-unwatched.gossip", "removal.gossip"],
+        inputs: &[],
+        json_commands: 2,
+    },
 ];
 
 fn lab(release: &Release, name: &str) -> Lab {
@@ -114,14 +120,15 @@ fn json_output_keeps_its_fields() {
 
 #[test]
 fn sweeps_of_measures_print_the_csv_that_the_lab_and_the_command_line_saved() {
-    let release = &RELEASES[5];
-    let lab = lab(release, "csv");
-    let commands = fixture(release.commit, "commands.txt");
-    let csv_commands: Vec<_> = commands.lines().filter_map(|line| line.split_once(" --csv > ")).collect();
-    assert_eq!(csv_commands.len(), 2);
-    for (command, file) in csv_commands {
-        let command = command.trim_start_matches("gossip-lab ");
-        assert_eq!(lab.text(&format!("{command} --csv")), fixture(release.commit, file), "{file}");
+    for (release, count) in [(&RELEASES[5], 2), (&RELEASES[6], 1)] {
+        let lab = lab(release, "csv");
+        let commands = fixture(release.commit, "commands.txt");
+        let csv_commands: Vec<_> = commands.lines().filter_map(|line| line.split_once(" --csv > ")).collect();
+        assert_eq!(csv_commands.len(), count);
+        for (command, file) in csv_commands {
+            let command = command.trim_start_matches("gossip-lab ");
+            assert_eq!(lab.text(&format!("{command} --csv")), fixture(release.commit, file), "{file}");
+        }
     }
 }
 

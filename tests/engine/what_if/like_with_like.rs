@@ -1,16 +1,10 @@
 //! `what-if` compares runs under equal conditions, and judges their outcomes as the questions and the lab do.
 
 use super::offers::{accepted, setup};
-use super::{answer, comparison, row};
+use super::{answer, comparison, medians, row};
 use gossip_workshop::lab::{Ending, Plan, Until};
 use gossip_workshop::registry;
 use gossip_workshop::time::Duration;
-use serde_json::Value;
-
-#[track_caller]
-fn medians(answer: &Value, measure: &str) -> [f64; 2] {
-    ["before", "after"].map(|side| comparison(answer, measure)[side]["value"].as_f64().unwrap())
-}
 
 #[test]
 #[ignore = "slow"]

@@ -4,9 +4,11 @@
 mod cases;
 mod comparison;
 mod find_failure;
+mod harms;
 mod like_with_like;
 mod merge;
 mod offers;
+mod own_experiment;
 mod storm;
 mod textbook;
 
@@ -27,6 +29,12 @@ fn answer(arguments: &str) -> Value {
 fn row<'a>(answer: &'a Value, measure: &str) -> &'a Value {
     let rows = answer["measures"].as_array().unwrap();
     rows.iter().find(|row| row["id"] == measure).unwrap_or_else(|| panic!("no {measure} in {}", answer["scope"]))
+}
+
+/// Returns a measure's median before and after the change.
+#[track_caller]
+fn medians(answer: &Value, measure: &str) -> [f64; 2] {
+    ["before", "after"].map(|side| comparison(answer, measure)[side]["value"].as_f64().unwrap())
 }
 
 #[track_caller]

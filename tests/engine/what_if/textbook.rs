@@ -1,5 +1,5 @@
 //! The expected effect of every main setting, from a source or from our own reasoning. None of it is read from the
-//! protocols' declarations. Each row starts from the page's default run, and accepts the offer.
+//! protocols' declarations. Each row starts from the page's default run, and plays the setting's experiment.
 
 use super::{answer, comparison, row};
 use crate::sampling::every_nth;
@@ -10,7 +10,14 @@ const LEVELS: &str = "Apache Cassandra documentation, Dynamo: Picking Consistenc
 const INDIRECT: &str = "hashicorp/memberlist, config.go: IndirectChecks helps probes at the expense of bandwidth";
 const SUSPICION: &str = "hashicorp/memberlist, config.go: SuspicionMult delays a verdict, and gives time to refute";
 const PROFILES: &str = "hashicorp/memberlist, config.go: the timers of DefaultWANConfig and DefaultLocalConfig";
+const DEMERS: &str = "Demers et al. 1987, section 1: direct mail is timely and efficient, but not entirely reliable";
+const SWIM: &str = "Das et al. 2002, SWIM, section 1: all-to-all heartbeats impose a quadratic load, SWIM a linear one";
+const GOSSIP: &str = "Van Renesse et al. 1998: a gossip-style detector sends one message per node, and detects later";
+const FAILOVER: &str = "Redis Cluster specification: an election needs FAIL, and the votes of a majority of masters";
+const HINTS: &str = "DeCandia et al. 2007, Dynamo, section 4.6: hinted handoff keeps writes from failing";
 
+const SERVER: &str = "Our reasoning: a server is one hop from everyone, and takes part in every exchange";
+const DELAY: &str = "Our reasoning: each hop takes longer, and a reply after its deadline counts as none";
 const SIZE: &str = "Our reasoning: more nodes send more, and the last of them learns later";
 const CONTACTS: &str = "Our reasoning: more contacts or replies in a round inform more nodes, and add traffic";
 const LOSS: &str = "Our reasoning: what is lost arrives only with a later attempt, if there is one";
@@ -23,21 +30,25 @@ const MASS: &str = "Our reasoning: a lost message takes its share of the sum wit
 const SILENCE: &str = "Our reasoning: the fewer heartbeats or acks arrive, the likelier a timeout is";
 const TIMEOUT: &str = "Our reasoning: a detector that gives up sooner does so on live nodes too";
 const PINGS: &str = "Our reasoning: a shorter timeout suspects live nodes too, and needs more frequent pings";
-const MAJORITY: &str = "Our reasoning: a majority of five survives two crashes, and one of three only one";
+const MAJORITY: &str = "Our reasoning: a majority of five survives two crashes, one of three or four only one";
 const COPIES: &str = "Our reasoning: each further copy survives more crashes, and must be stored and sent";
 const QUORUM: &str = "Our reasoning: a larger quorum asks more copies, and waits for the slowest";
 const REPAIR: &str = "Our reasoning: a repair takes messages, and without it a node that missed data stays behind";
 
 /// Each row has a protocol, a change, the expected effects on the measures, and their source.
 ///
-/// `+` means an increase and `-` a decrease. A trailing `?` marks a cost that is mostly not modeled: if it does not
-/// appear, the answer must say so.
+/// A change may be followed by the action to measure. `+` means an increase, `-` a decrease, and `=` no difference. A
+/// trailing `?` marks a cost that is mostly not modeled: if it does not appear, the answer must say so.
 const TABLE: &[(&str, &str, &str, &str)] = &[
     ("rumor", "nodes=20", "+spread-time +messages", SIZE),
-    ("rumor", "fanout=3", "-spread-time +messages", CONTACTS),
+    ("rumor", "fanout=3", "-spread-time +messages +busiest-node", CONTACTS),
     ("rumor", "loss=50%", "+spread-time", LOSS),
     ("rumor", "mode=push-pull", "-spread-time +messages", CONTACTS),
     ("rumor", "topology=line", "+spread-time", DIAMETER),
+    ("rumor", "latency=1s", "+spread-time", DELAY),
+    ("rumor", "protocol=central", "-spread-time +busiest-node", SERVER),
+    ("rumor", "protocol=mail", "+missed -messages", DEMERS),
+    ("anti-entropy", "latency=1s", "+spread-time", DELAY),
     ("anti-entropy", "nodes=20", "+spread-time +messages", SIZE),
     ("anti-entropy", "loss=50%", "+spread-time", LOSS),
     ("anti-entropy", "mode=push", "+spread-time -bytes", CONTACTS),
@@ -47,12 +58,21 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("mail", "nodes=20", "+messages", SIZE),
     ("mail", "loss=30%", "+missed", LOSS),
     ("mail", "anti-entropy=true", "-missed +messages", REPAIR),
-    ("central", "nodes=20", "+messages", SIZE),
+    ("mail", "latency=1s", "+last-delivery =missed", DELAY),
+    ("mail", "protocol=anti-entropy", "-missed +messages", DEMERS),
+    ("central", "protocol=rumor", "+spread-time -busiest-node", SERVER),
+    ("central", "latency=1s", "+spread-time", DELAY),
+    ("central", "nodes=20", "+messages +busiest-node", SERVER),
     ("central", "loss=50%", "+spread-time", LOSS),
     ("central", "interval=5s", "+spread-time -bytes", POLLING),
     ("push-sum", "nodes=20", "+estimate-time +messages", SIZE),
     ("push-sum", "loss=30%", "+estimate-error", MASS),
     ("push-sum", "topology=line", "+estimate-time", DIAMETER),
+    ("push-sum", "latency=1s", "+estimate-time =messages", DELAY),
+    ("heartbeat", "latency=1s", "+detection-time", DELAY),
+    ("heartbeat", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
+    ("heartbeat", "protocol=swim", "-messages", SWIM),
+    ("heartbeat", "protocol=heartbeats", "+detection-time -messages", GOSSIP),
     ("heartbeat", "nodes=20", "+detection-time +messages", SIZE),
     ("heartbeat", "loss=70%", "+believed-dead", SILENCE),
     ("heartbeat", "timeout=2s", "-detection-time +believed-dead", TIMEOUT),
@@ -69,6 +89,11 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("swim", "capacity=8000", "+false-deaths +bytes", QUEUES),
     ("swim", "profile=wan", "+detection-time -believed-dead -messages", PROFILES),
     ("swim", "profile=local", "-detection-time +believed-dead", PROFILES),
+    ("swim", "latency=1s", "+detection-time", DELAY),
+    ("swim", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
+    ("swim", "loss=50% --at '3s rolling 4-6 1 2s 1s'", "+false-deaths", SILENCE),
+    ("swim", "protocol=heartbeat", "+messages", SWIM),
+    ("serf", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
     ("serf", "nodes=20", "+detection-time +messages", SIZE),
     ("serf", "loss=70%", "+believed-dead", SILENCE),
     ("serf", "detector=plain", "-detection-time +false-alarms", SUSPICION),
@@ -79,11 +104,17 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("consul", "servers=5", "-outage-time +messages", MAJORITY),
     ("consul", "capacity=8000", "+false-deaths +bytes", QUEUES),
     ("consul", "profile=wan", "+detection-time -believed-dead", PROFILES),
+    ("consul", "servers=4", "=outage-time +messages", MAJORITY),
+    ("consul", "latency=1s", "+detection-time +outage-time", DELAY),
+    ("consul", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
+    ("redis", "nodes=5", "+outage-time", FAILOVER),
+    ("redis", "latency=1s", "+outage-time", DELAY),
+    ("redis", "node-timeout=25s", "+outage-time +detection-time -believed-dead", FAILOVER),
     ("redis", "nodes=10", "+messages", SIZE),
-    ("redis", "loss=50%", "+detection-time", LOSS),
+    ("redis", "loss=50%", "+detection-time +outage-time", LOSS),
     ("redis", "replicas=0", "+outage-time -standby-nodes", COPIES),
     ("redis", "replicas=2", "-outage-time +standby-nodes", COPIES),
-    ("redis", "node-timeout=5s", "-detection-time +believed-dead +messages", PINGS),
+    ("redis", "node-timeout=5s", "-outage-time -detection-time +believed-dead +messages", PINGS),
     ("dynamo", "nodes=20", "+messages", SIZE),
     ("dynamo", "loss=30%", "+request-latency", LOSS),
     ("dynamo", "n=1", "+stale-reads -messages", COPIES),
@@ -93,6 +124,8 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("dynamo", "w=1", "+stale-reads -failed-requests -request-latency", DYNAMO),
     ("dynamo", "w=3", "-stale-reads +failed-requests +request-latency", DYNAMO),
     ("dynamo", "hinted-handoff=false", "+out-of-date-time -messages?", REPAIR),
+    ("dynamo", "hinted-handoff=false", "+failed-requests", HINTS),
+    ("dynamo", "latency=1s", "+request-latency +failed-requests", DELAY),
     ("dynamo", "read-repair=false", "+out-of-date-time -messages?", REPAIR),
     ("cassandra", "nodes=20", "+messages", SIZE),
     ("cassandra", "loss=70%", "+believed-dead", SILENCE),
@@ -103,6 +136,7 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("cassandra", "consistency=all", "+failed-requests +request-latency", LEVELS),
     ("cassandra", "hinted-handoff-enabled=false", "+out-of-date-time -messages?", REPAIR),
     ("cassandra", "read-repair=none", "+out-of-date-time -messages?", REPAIR),
+    ("riak", "latency=1s", "+request-latency", DELAY),
     ("riak", "nodes=20", "+messages", SIZE),
     ("riak", "loss=30%", "+request-latency", LOSS),
     ("riak", "n-val=1", "+stale-reads -messages", COPIES),
@@ -117,7 +151,7 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
 
 fn failures(&(protocol, change, expected, source): &(&str, &str, &str, &str)) -> Vec<String> {
     let nodes = Registry::builtin().find(protocol).unwrap().default_nodes;
-    let answer = answer(&format!("--protocol {protocol} --nodes {nodes} --change {change}"));
+    let answer = answer(&format!("--protocol {protocol} --nodes {nodes} --suggested --change {change}"));
     let check = |effect: &str| {
         let (sign, measure) = effect.trim_end_matches('?').split_at(1);
         let (comparison, row) = (comparison(&answer, measure), row(&answer, measure));
@@ -125,7 +159,7 @@ fn failures(&(protocol, change, expected, source): &(&str, &str, &str, &str)) ->
             (_, "same") if effect.ends_with('?') => {
                 row["reason"].as_str().is_some_and(|reason| reason.ends_with("not-modeled"))
             }
-            (sign, verdict) => [("+", "more"), ("-", "less")].contains(&(sign, verdict)),
+            (sign, verdict) => [("+", "more"), ("-", "less"), ("=", "same")].contains(&(sign, verdict)),
         };
         (!holds).then(|| format!("{protocol} {change}: expected {effect} ({source}), got {comparison}"))
     };
