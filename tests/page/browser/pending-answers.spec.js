@@ -29,6 +29,8 @@ async function showDetails(page) {
 /** Releases a request. A kill takes its turn after the action that made it, so that action has ended by then. */
 async function answer(page, request) {
   await releaseRequests(page, [request]);
+  // The title's menu takes all keys until the earlier run is back.
+  await expect(status(page)).toContainText('of 4 ');
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press('k');
   await expect(status(page)).toContainText(words.status.down(1));

@@ -330,7 +330,7 @@ for (const seed of [11, 13]) {
       const narration = await caption(page).textContent();
       const counts = Object.fromEntries(Object.keys(MOVES).map((name) => [name, 0]));
       let random = seed;
-      for (const walk = new Walk(); walk.step < 30; walk.step += 1) {
+      for (const walk = new Walk(); walk.step < 36; walk.step += 1) {
         random = (random * 48271) % 2147483647;
         // Rare moves come first, so that a short walk makes them all.
         const possible = Object.keys(MOVES).filter((name) => MOVES[name].when?.(walk) ?? true);

@@ -240,7 +240,7 @@ test('painting changes no state', async () => {
   const { run, session } = app;
   const snapshot = () => [state.is('trial'), run.generation, session.modes.has('what-if', 'experiment')];
   const before = snapshot();
-  // What if closes for a lesson when that opens its run, and not when its layout is painted.
+  // What if closes for a lesson when that starts, and not when its layout is painted.
   session.modes.set('lesson', true);
   for (const { paint } of app.parts) paint?.();
   session.modes.set('lesson', false);
