@@ -215,6 +215,7 @@ test('closing a failure that was found with a changed setting restores the run w
     await change('loss', '50%');
     await findFailure();
     assert.deepEqual(barActions(), ['play', 'back', 'step', 'keepFailure', 'closeSearch']);
+    assert.ok(!app.gate.can('startSearch'));
     await press(action);
     await frame(0);
     assert.deepEqual([standing(), app.view.failure], [before, ''], action);
