@@ -26,7 +26,7 @@ test('a crash is found out by all, the matrix says each cell, and the stage show
   await expect(status(page)).toContainText(words.status.found(1, 1));
   await expect(node(page, 3)).toHaveText(/down.*marked dead by 9/);
   await page.getByRole('tab', { name: words.workbench.beliefs, exact: true }).click();
-  await expect(page.locator('#curve')).toContainText(/has suspected node 3/);
+  await expect(page.locator('#curve')).toContainText(/How long node 1 has\s*suspected node 3/);
   await expect(page.getByRole('table', { name: 'Crashes' }).getByRole('row').nth(1)).toHaveText(/^node 35.00 s[\d.]+ s[\d.]+ s[\d.]+ s$/);
   await page.getByRole('application', { name: words.matrix.name }).focus();
   for (const axis of ['rows', 'columns']) await expect(page.locator(`.matrix-${axis}`)).toHaveText('12345678910');

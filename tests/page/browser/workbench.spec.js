@@ -115,3 +115,21 @@ test('every sheet unfolds, nothing keeps anybody out, and it is remembered that 
   await page.reload();
   await expect(page.getByRole('tab', { name: 'Cluster', selected: true })).toBeVisible();
 });
+
+test('Speed is the one control: the keys change its field, and the caption agrees with it', async ({ page }) => {
+  await open(page);
+  const chosen = field(page, 'Speed').locator('option:checked');
+  await field(page, 'Speed').blur();
+  for (const speed of ['5', '2.5']) {
+    await page.keyboard.press('<');
+    await expectCaption(page, words.replay.speed(speed));
+    await expect(chosen).toHaveText(`${speed}×`);
+  }
+  await field(page, 'Speed').selectOption('1');
+  await field(page, 'Speed').blur();
+  await page.keyboard.press('<');
+  await expect(chosen).toHaveText('0.5×');
+  await press(page, words.top.more);
+  await expect(page.locator('#more')).toBeVisible();
+  await expect(page.locator('#more').getByRole('button', { name: /^(Slower|Faster)/ })).toHaveCount(0);
+});
