@@ -124,12 +124,12 @@ const PROJECTOR_RUNS = {
   'a failure in SWIM': 'protocol swim\nnodes 12\nset loss 10%\nat 0s inject 1 pizza\nat 2s kill 3',
 };
 
-/** Opens a run, paused at a moment when its story has the results. */
+/** Opens a run, paused at a moment when it has its results. */
 async function openAtResult(page, lines, query = '') {
   await page.goto(linkTo(`gossip 7\nseed 1\n${lines}\n# stands at 30000000 us, digest 0123456789abcdef\n`, query));
   // The digest is made up, and a notice says so.
   await page.locator('#notice').getByRole('button').last().click();
-  await expect(page.locator('.story [data-current] [data-tone=good]')).toBeAttached();
+  await expect(page.locator('.story [data-current] [data-tone=good], .below-count > .unseen p')).toBeAttached();
 }
 
 for (const [name, run] of Object.entries(PROJECTOR_RUNS)) {
@@ -175,8 +175,8 @@ test('at the end of a spread, the story does not repeat the count until the next
     });
   await expect(page.locator('.round-bars b').last()).toHaveText('1,000');
   await expect(page.locator('.stage-events .story')).toHaveCount(0);
-  await expect(page.locator('.stage-events .unseen')).toHaveText(/^Injected pizza at 1: all 1,000 in /);
+  await expect(page.locator('.stage-events .unseen p')).toHaveText(/^Injected pizza at 1: all 1,000 in /);
   await expect(page.locator('.stage-events .note')).toHaveText(/^[\d,]+ messages until all knew$/);
   await press(page, 'Inject');
-  await expect.poll(shownText).toMatch(/all 1,000 in \d+ rounds/);
+  await expect.poll(shownText).toMatch(/all 1,000 in [\d.]+\ss/);
 });

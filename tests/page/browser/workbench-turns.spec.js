@@ -54,7 +54,9 @@ test('a failure that is kept brings the workbench back, and stands beside the cl
   await expect(timeline(page)).toBeVisible();
 });
 
-test('on a phone, a found failure stays in view, since the workbench would hide it in a closed sheet', async ({ page }) => {
+test('on a phone, a found failure stays in view, since the workbench would hide it in a closed sheet', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
   await press(page, words.top.more);
