@@ -28,11 +28,6 @@ export default {
       term: 'freier Modus',
       definition: 'Eigene Versuche an einem Cluster, außerhalb von Einstieg und Lektionen.',
     },
-    offer: {
-      term: 'Vorschlag',
-      definition:
-        'Ein Experiment, das „Was wäre…“ anbietet, wenn das gespielte die Wirkung einer Einstellung nicht zeigen kann.',
-    },
     verdict: {
       term: 'Urteil',
       definition: 'Die Entscheidung eines Knotens, dass ein anderer tot ist.',

@@ -28,10 +28,6 @@ export default {
     },
     opening: { term: 'opening', definition: 'The guided exercise with four nodes that the page starts with.' },
     freePlay: { term: 'free play', definition: 'Acting on a cluster outside the opening and the lessons.' },
-    offer: {
-      term: 'offer',
-      definition: 'An experiment that What if proposes when the one it has played cannot show a setting’s effect.',
-    },
     verdict: {
       term: 'verdict',
       definition: 'A node’s decision that a peer is dead.',

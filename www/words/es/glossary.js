@@ -25,11 +25,6 @@ export default {
     },
     opening: { term: 'introducción', definition: 'El ejercicio guiado con cuatro nodos con el que empieza la página.' },
     freePlay: { term: 'modo libre', definition: 'Actuar sobre un clúster fuera de la introducción y las lecciones.' },
-    offer: {
-      term: 'propuesta',
-      definition:
-        'Un experimento que «¿Y si…?» sugiere cuando el que ha reproducido no puede mostrar el efecto de un ajuste.',
-    },
     verdict: {
       term: 'veredicto',
       definition: 'La decisión de un nodo de dar a otro por muerto.',
