@@ -113,7 +113,9 @@ export class Matrix {
   #number({ columns, subjects, zones, byZone }, size) {
     const numbers = columns.map(([first]) => String(byZone ? zones[subjects[first] - 1] : subjects[first]));
     const fontSize = parseFloat(getComputedStyle(this.#canvas).fontSize);
-    const every = Math.ceil((fontSize * (0.6 * (numbers.at(-1)?.length ?? 1) + 0.4)) / size);
+    // Two neighbors need half of each one's width, and the last two are the widest.
+    const digits = numbers.slice(-2).join('').length / 2;
+    const every = Math.ceil((fontSize * (0.6 * digits + 0.4)) / size);
     for (const axis of this.#axes) {
       axis.replaceChildren(...numbers.map((number, place) => el('span', {}, place % every === 0 ? number : '')));
     }
