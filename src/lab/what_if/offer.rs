@@ -153,9 +153,10 @@ fn plan_for(trade_off: TradeOff, before: &Model, after: &Model, setting: &str) -
     let for_crash = if action == Action::Crash { before.usual_nodes.max(after.usual_nodes) } else { 0 };
     let has_custom_graph = models.iter().any(|model| matches!(model.settings.shape, Shape::Lists(_)));
     let nodes = match schedule {
-        _ if !adds_fault || setting == "nodes" => current,
+        _ if setting == "nodes" || !adds_fault && keeps_commands => current,
         // Further nodes would have no neighbors.
         _ if has_custom_graph && action == Action::Crash => current,
+        _ if !adds_fault => current.max(for_crash),
         Schedule::CrashSeries => current.max(MIN_SERIES_NODES).max(3 * (larger + 1)),
         Schedule::Requests => current,
         Schedule::RollingRestart => storm.map_or(current, |storm| current.max(storm.nodes)),
