@@ -125,6 +125,16 @@ test('a broken link closes a trial, and leaves the user’s run on screen', asyn
   assert.equal(lecture.shown, lecture.runs[1]);
 });
 
+test('a trial can still be closed after a link that never opened', async () => {
+  const lecture = await inTrial();
+  const release = lecture.page.hold('load slow');
+  await lecture.page.history.visit('#run=slow');
+  lecture.page.navigation.begin();
+  await release();
+  await lecture.play('close');
+  assert.equal(lecture.shown, lecture.runs[1]);
+});
+
 test('a run that replaces a trial without a detour still saves the user’s run', async () => {
   const lecture = await inTrial();
   await lecture.page.open({ name: 'other' }, { isDetour: false });
@@ -140,8 +150,8 @@ test('a trial’s run that is still opening does not outlast Close or Back', asy
     const opening = lecture.page.navigation.openExperiment({ name: 'typical' });
     const left = lecture.play(event);
     await release();
-    await left;
-    assert.equal(await opening, false);
+    await Promise.all([left, opening]);
+    assert.ok(lecture.state.is('closed'), event);
     assert.equal(lecture.shown, lecture.runs[lecture.place], event);
   }
 });

@@ -9,7 +9,7 @@ import { words } from '../../../www/words/words.js';
 import { app, caption, frame, open, press } from '../app/app.js';
 import { settle } from '../app/worker.js';
 import { loadEngine } from '../lessons/engine.js';
-import { openStep, until } from '../lessons/student.js';
+import { beginTask, openStep, pressInLesson, until } from '../lessons/student.js';
 
 const glue = await loadEngine();
 const scenario = (text) => glue.parse_scenario(`gossip 8; seed 1; ${text}`);
@@ -249,17 +249,41 @@ test('painting changes no state', async () => {
   assert.deepEqual(snapshot(), before);
 });
 
-test('closing or undoing two changes returns to a lesson’s step', async () => {
+test('closing restores the speed that the user chose', async () => {
+  await lecture(openingAt(4), ['inject 1 pizza']);
+  await press('speed', 0.123);
+  await change('nodes', '1000');
+  await press('closeWhatIf');
+  assert.equal(app.run.speed, 0.123);
+});
+
+test('closing, undoing or comparing two changes returns to a lesson’s step', async () => {
   await press('closeWhatIf');
   await openStep(COURSE[0], COURSE[0].steps[0].name);
   const [before, said] = [standing(), caption()];
-  for (const action of ['undoChange', 'closeWhatIf']) {
+  for (const action of ['undoChange', 'closeWhatIf', 'sideBySide']) {
     await change('nodes', '6');
     await change('loss', '30%');
     await press(action);
+    if (action === 'sideBySide') await press('compare');
     await until(() => app.session.modes.has('lesson'));
     await frame(0);
     assert.deepEqual([standing(), caption()], [before, said], action);
     assert.ok(state.is(action === 'undoChange' ? 'choosing' : 'closed'), action);
   }
+});
+
+test('closing returns to a task, and Leave ends both the trial and the task', async () => {
+  await beginTask(COURSE[0]);
+  const task = textOf('.lesson-task') || caption();
+  await change('loss', '30%');
+  await press('closeWhatIf');
+  await until(() => app.view.lesson.actions !== null);
+  await frame(0);
+  assert.equal(textOf('.lesson-task') || caption(), task);
+  await change('loss', '30%');
+  pressInLesson(words.lesson.leave);
+  await until(() => document.querySelector('.lesson').hidden);
+  await frame(0);
+  assert.deepEqual([state.is('closed'), app.setup.knobs.loss, app.view.lesson.hasTask], [true, undefined, false]);
 });
