@@ -80,7 +80,7 @@ export const GUIDE = [
       await raiseSetting(page, 'fanout');
       await eventually(numbers).toHaveText(/^[^?]*→[^?]*$/);
       await takePicture();
-      await press(page, /^What if/);
+      await press(page, /^Close What if/);
       await eventually(page.locator('#title')).not.toContainText('fanout');
       await eventually(numbers).toBeHidden();
     },
