@@ -111,6 +111,8 @@ test('a time that includes the wait for a later command gets a warning, and othe
   assert.ok(waited.medians[0] >= 22, `${waited.medians}`);
   assert.match(waited.headline, /^“restart 3” at 30 s falls within the measured time in 10 of 10 runs/);
   assert.match((await answerTo(EXERCISE, { measure: 'messages' })).headline, /^The cluster sends/);
+  // What if's experiments choose their own times.
+  assert.doesNotMatch((await answerTo(EXERCISE, { isExperiment: true })).headline, /falls within/);
   const afterward = await answerTo(['1s inject 1', '60s set loss 30%'], { measure: 'spread-time' });
   assert.match(afterward.headline, /^Reaching every node takes/);
 });

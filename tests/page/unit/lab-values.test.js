@@ -96,6 +96,7 @@ test('a list that can be read in two ways is not guessed at', () => {
     [[DE, ES], SIZES, '1,000', null],
     [[EN], SHARE, '0,1%, 0,5%', null],
     [[EN], SHARE, '0,5%', null],
+    [[EN], SHARE, '0%,0,5%,1%', null],
     [[EN], SHARE, '2,5%', null],
     [[EN], TIME, '1,5s', null],
     [[DE, ES], SHARE, '0,5%,10%', null],

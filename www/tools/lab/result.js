@@ -203,12 +203,13 @@ export class Result {
     const capped = points.map((point) => column(point, width - 1, width).filter(Boolean).length);
     const statistics = await worker.ask('pointStatistics', columns);
     const asked = this.offered.find((one) => one.id === id);
+    const mayHavePauses = asked && state === 'done' && !this.question.isExperiment;
     return {
       result: this,
       id,
       state,
       runsDone,
-      laterCommand: asked && state === 'done' ? await worker.ask('laterCommand', asked.id, measured) : null,
+      laterCommand: mayHavePauses ? await worker.ask('laterCommand', asked.id, measured) : null,
       asked: asked && { ...asked, unit: round ? 'rounds' : asked.unit },
       metric: this.#metrics.find(({ name }) => METRIC_PREFIX + name === id),
       points: statistics.map(({ median, summary }, i) => ({

@@ -45,7 +45,7 @@ export function typedValues(text, accepted, locale) {
   const split = parts.flatMap(valuesIn).map(read);
   const canJoin = joined.every((value) => isPlausible(value, accepted));
   const hasLeadingZero = /,0\d(?![^(]*\))/.test(text);
-  const isDistinct = new Set(split).size === split.length;
+  const isDistinct = new Set(split.map((value) => (amountOf(value) === 0 ? '0' : value))).size === split.length;
   const canSplit = !hasLeadingZero && isDistinct && split.every((value) => isPlausible(value, accepted));
   if (canJoin && canSplit) return likelierReading(text, { joined, split }, hasDecimalComma);
   // If neither reading is valid, the engine refuses the one in the language's own form.
