@@ -67,7 +67,7 @@ export function isSymptom(finding, findings) {
     return missed !== undefined && restsOnDeadSpreads(finding, missed);
   }
   if (REQUEST_TIMES.includes(asked.id)) {
-    // When other requests are timed, only a move in the same direction as the failures is certain.
+    // Only successful requests are timed. So if the failures change, the time counts only if it moves the same way.
     const failures = withId('failed-requests');
     return failures !== undefined && hasChanged(failures) && comparison.verdict !== failures.comparison.verdict;
   }
