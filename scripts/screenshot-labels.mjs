@@ -20,11 +20,11 @@ const LABELS = [
   { text: 'Message', selector: '[data-node="6"]', at: [0.6, -1], offset: [-85, 0] },
   { text: 'Rule', selector: '[data-node="6"]', at: [2.1, 1.4], offset: [56, 0] },
   { text: 'Count', selector: '#stage', at: [0.895, 0.08], offset: [66, 0] },
-  { text: 'Stopwatch', selector: '#stage', at: [0.89, 0.24], offset: [78, 0] },
+  { text: 'Stopwatch', selector: '#stage', at: [0.77, 0.28], offset: [0, 36] },
   { text: 'Bars', selector: '.round-bars [aria-current=true] i', at: [1.1, 0.5], offset: [60, 0] },
   { text: 'Story', selector: '.story [data-current]', at: [0.62, 0.5], offset: [70, 0] },
   { text: 'Playback', selector: '#deck [data-action=play]', at: [0.5, 0], offset: [0, -36] },
-  { text: 'Actions', selector: '#deck [data-action=antiEntropy]', at: [0.1, 0], offset: [0, -36] },
+  { text: 'Actions', selector: '#deck [data-action=antiEntropy]', at: [0.42, 0], offset: [0, -36] },
 ];
 
 /** @param {import('@playwright/test').Page} page */

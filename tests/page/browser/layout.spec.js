@@ -180,3 +180,16 @@ test('at the end of a spread, the story does not repeat the count until the next
   await press(page, 'Inject');
   await expect.poll(shownText).toMatch(/all 1,000 in [\d.]+\ss/);
 });
+
+test('a small, low window has room for the shards of Redis', async ({ page }) => {
+  await page.setViewportSize({ width: 620, height: 450 });
+  await openAtResult(page, 'protocol redis\nnodes 6\nat 1s kill 2');
+  const centerOf = async (node) => {
+    const { x, width } = await page.locator(`[data-node="${node}"]`).boundingBox();
+    return x + width / 2;
+  };
+  // Each shard is a column, with its master above its replica.
+  for (const master of [1, 2, 3]) {
+    await expect.poll(async () => Math.abs((await centerOf(master)) - (await centerOf(master + 3)))).toBeLessThan(1);
+  }
+});
