@@ -131,6 +131,6 @@ test('a comparison that starts while a reloaded one returns has one stage', asyn
   await press(page, words.compare.both);
   await expect(page.getByRole('dialog')).toBeHidden();
   await releaseRequests(page, ['open']);
-  await expect(right(page)).toHaveText(words.compare.nodes(24));
+  await expect(right(page)).toHaveText(words.nodes(24));
   await expect(page.locator('#twin canvas')).toHaveCount(canvases);
 });
