@@ -2,7 +2,7 @@
 
 const NAMES = /** @type {const} */ ([
   'paper', 'wash', 'line', 'speck', 'ink', 'soft', 'edge',
-  'empty', 'on-empty', 'fresh', 'on-fresh', 'knows', 'on-knows', 'repaired', 'on-repaired', 'dead', 'on-dead',
+  'empty', 'on-empty', 'fresh', 'on-fresh', 'knows', 'on-knows', 'repaired', 'dead', 'on-dead',
   'band', 'comparison', 'verdict', 'verdict-edge', 'rival', 'on-rival', 'glow', 'doubt', 'suspect', 'on-suspect',
   'scale-1', 'scale-2', 'scale-3', 'scale-4', 'scale-5', 'scale-6', 'scale-7',
   'on-scale-1', 'on-scale-2', 'on-scale-3', 'on-scale-4', 'on-scale-5', 'on-scale-6', 'on-scale-7',
