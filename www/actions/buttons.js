@@ -23,20 +23,15 @@ export function named(app, name) {
  * Returns an action's button. `text` replaces the label on screen, but screen readers still get the label.
  * @param {App} app
  * @param {ActionName} name
- * @param {{ look?: string, text?: unknown, args?: unknown[], hidden?: boolean, icon?: boolean,
- *   label?: string }} [shape]
+ * @param {{ look?: string, text?: unknown, args?: unknown[], icon?: boolean, label?: string }} [shape]
  */
-export function button(
-  app,
-  name,
-  { look = '', text, args = [], hidden = false, icon = false, label = named(app, name)[0] } = {},
-) {
+export function button(app, name, { look = '', text, args = [], icon = false, label = named(app, name)[0] } = {}) {
   const { on, keys, icon: sign } = app.gate.actions[name];
   const [, help] = named(app, name);
   const title = keys && isKeyEnabled(keys[0]) ? `${help} (${keySign(keys[0])})` : help;
   // An action without a name of its own goes by what stands on the button.
   const isNamed = label !== name;
-  return html`<button type="button" class="button ${look}" ?hidden=${hidden} ?disabled=${!app.gate.can(name)}
+  return html`<button type="button" class="button ${look}" ?disabled=${!app.gate.can(name)}
     title=${title} aria-label=${(text !== undefined && isNamed) || icon ? label : nothing}
     aria-pressed=${on && app.run.shown ? String(on(app)) : nothing} data-action=${name}
     @click=${() => app.press(name, ...args)}>${sign && icon ? picture(sign) : (text ?? label)}</button>`;

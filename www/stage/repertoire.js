@@ -30,7 +30,6 @@ import { questionOf } from './question.js';
 /**
  * The way of the news to one node, and on from there.
  * @typedef {object} Kin
- * @property {number} node  Whom we follow.
  * @property {number[]} way  From where it was written to the followed node; only that node while it has not heard.
  * @property {Uint8Array} of  1 for each of those who passed it on, and all whom the node told in turn; index = node - 1.
  */

@@ -1,7 +1,6 @@
-/** Loads and searches the events of a stretch of a run. */
+/** Loads the events of a stretch of a run. */
 
 /** @import { TraceEvent } from './trace.js' */
-/** @typedef {Partial<Pick<TraceEvent, 'kind' | 'node' | 'peer' | 'name' | 'belief'>>} EventPattern */
 
 const MAX_EVENTS = 20_000;
 
@@ -22,15 +21,4 @@ export async function loadEvents({ client, run }, window) {
     if (result) return result;
   }
   return [];
-}
-
-/**
- * Returns the first event at or after `since` that has all the fields of `pattern`.
- * @param {TraceEvent[]} events
- * @param {EventPattern} pattern
- * @param {number} [since]
- */
-export function findEvent(events, pattern, since = 0) {
-  const fields = /** @type {(keyof EventPattern)[]} */ (Object.keys(pattern));
-  return events.find((event) => event.at >= since && fields.every((field) => event[field] === pattern[field]));
 }

@@ -93,5 +93,5 @@ export function kinOf(frame, node) {
   for (let step = depth[node - 1]; step > 1; step -= 1) way.unshift(frame.parent[way[0] - 1]);
   for (const one of way) of[one - 1] = 1;
   for (let line = [node - 1]; line.length > 0; line = line.flatMap((i) => children[i])) for (const i of line) of[i] = 1;
-  return { node, way, of };
+  return { way, of };
 }

@@ -69,7 +69,7 @@ export function pictureOf(points, { knob, zero, log, y }) {
   points.forEach(({ cell, median, summary, expected, losses }) => {
     const value = bySize && knob ? localized(shownValue(chosen(cell, knob.name), zero), knob.kind) : '';
     const label = value && knob && knob.name !== 'topology' ? `${knob.label} ${value}` : value;
-    const line = lines.get(label) ?? { label, value, dots: [] };
+    const line = lines.get(label) ?? { label, dots: [] };
     line.dots.push({ x: xs[values.indexOf(chosen(cell, along.name))], median: median?.value ?? null, summary, expected, losses });
     line.dots.sort((a, b) => a.x - b.x);
     lines.set(label, line);

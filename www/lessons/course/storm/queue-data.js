@@ -1,5 +1,5 @@
 /** One node's send queue, reconstructed from when its messages were sent and are due. */
-import { findEvent, loadEvents } from '../../../views/trace-events.js';
+import { loadEvents } from '../../../views/trace-events.js';
 
 /** @typedef {'memberList' | 'gossip' | 'ack' | 'other'} Category */
 /** @typedef {{ category: Category, sent: number, starts: number, leaves: number }} Queued */
@@ -62,7 +62,7 @@ export function delayUntil({ sends = [], at }) {
  */
 async function firstRefutation(source, node) {
   const events = await loadEvents(source, { nodes: [node], capacity: MAX_EVENTS });
-  return findEvent(events, { kind: 'counter', node, peer: node })?.at ?? Infinity;
+  return events.find((event) => event.kind === 'counter' && event.node === node && event.peer === node)?.at ?? Infinity;
 }
 
 /**
