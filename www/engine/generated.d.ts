@@ -219,8 +219,6 @@ export type Asked = {
   reason: Reason | null,
   /** Whether nodes are cut off or paused, so that only the largest connected group is measured. */
   is_largest_group: boolean,
-  /** Whether the measured fault is a pause or a partition that a later command ends. */
-  fault_ends: boolean,
   /** Whether the measure counts something that goes wrong. An answer must not leave out that it got worse. */
   is_harm: boolean,
   /** Whether the measure is a harm that the protocol declares only for other settings. It matters only if it changes. */

@@ -64,8 +64,6 @@ pub struct Asked {
     pub reason: Option<Reason>,
     /// Whether nodes are cut off or paused, so that only the largest connected group is measured.
     pub is_largest_group: bool,
-    /// Whether the measured fault is a pause or a partition that a later command ends.
-    pub fault_ends: bool,
     /// Whether the measure counts something that goes wrong. An answer must not leave out that it got worse.
     pub is_harm: bool,
     /// Whether the measure is a harm that the protocol declares only for other settings. It matters only if it changes.
@@ -156,7 +154,7 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     if setting == "fanout" && has_rate && is_spread && has_total(before) && has_total(after) {
         measures.push(asked(Measure::TotalMessages, Role::Cost));
     }
-    // Later additions come last, so that the command line's rows keep their positions.
+    // Append these, because scripts rely on the order of the rows.
     measures.extend(impacts.iter().filter(is_peak).map(ask));
     for impact in protocol_trade_offs(before, after).flat_map(|trade_off| trade_off.impacts) {
         match measures.iter_mut().find(|asked| asked.id == impact.measure) {
@@ -177,7 +175,6 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
             Measure::OutageTime => after.commands.iter().any(|timed| cuts_off(&timed.command)),
             _ => false,
         };
-        asked.fault_ends = asked.is_largest_group && after.does_last_fault_end();
     }
     measures
 }
@@ -185,7 +182,7 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
 /// Appends each harm that both protocols declare for any setting, if the measured action can cause it.
 fn add_harms(measures: &mut Vec<Asked>, models: [&Model; 2]) {
     let action = measures.iter().find_map(|asked| asked.id.action());
-    // In a short window, a count shows the first mistakes best. It misleads only if both runs have many.
+    // Count false alarms, unless both runs keep live nodes marked dead; then measure the share of time.
     let mistakes = if models.into_iter().all(keeps_nodes_dead) { Measure::BelievedDead } else { Measure::FalseAlarms };
     for harm in [Measure::FailedRequests, Measure::StaleReads, Measure::OutageTime, mistakes] {
         let is_alike = |id: Measure| id == harm || id.counts_mistakes() && harm.counts_mistakes();
@@ -243,7 +240,6 @@ fn asked(id: Measure, role: Role) -> Asked {
         expected: None,
         reason: None,
         is_largest_group: false,
-        fault_ends: false,
         is_harm: id.is_harm(),
         is_extra: false,
         is_hidden: false,

@@ -2,6 +2,7 @@
 
 use super::{answer, comparison, medians, row};
 use serde_json::{Value, json};
+use std::process::Command;
 
 /// Without hints, a write with W = N fails if any of its replicas is down. One node of eight holds 3/8 of the keys.
 #[test]
@@ -57,12 +58,27 @@ fn a_value_above_its_cap_names_the_value_that_takes_effect() {
 }
 
 #[test]
-fn a_pause_that_ends_is_marked_and_its_false_alarms_are_measured() {
+fn false_alarms_are_measured_for_a_pause_that_ends() {
     let ask = |faults: &str| answer(&format!("--protocol heartbeat {faults} --change nodes=5 --runs 1"));
-    let ended = ask("--at '3s pause 2' --at '11s resume 2'");
-    assert_eq!(row(&ended, "detection-time")["fault_ends"], true);
-    assert!(medians(&ended, "believed-dead").iter().all(|share| *share > 0.0));
-    for lasting in ["--at '3s pause 2'", "--at '1s pause 2' --at '2s resume 2' --at '3s kill 2'"] {
-        assert_eq!(row(&ask(lasting), "detection-time")["fault_ends"], false, "{lasting}");
+    assert!(medians(&ask("--at '3s pause 2' --at '11s resume 2'"), "believed-dead").iter().all(|share| *share > 0.0));
+    let lasting = ask("--at '3s pause 2'");
+    assert_eq!(lasting["scope"]["measures"], json!(["detection-time", "messages", "messages-per-node"]));
+}
+
+/// Node 6 is a replica, so its fault causes no outage. A failover takes about 20 s.
+#[test]
+fn only_a_command_during_the_outage_gets_a_warning() {
+    for (commands, expected) in [
+        (&["3s pause 6", "17s resume 6", "27s kill 1"][..], None),
+        (&["3s kill 6", "30s kill 1", "35s restart 1"], Some("35s restart 1")),
+        (&["3s kill 1", "40s kill 6"], None),
+    ] {
+        let mut lab = Command::new(env!("CARGO_BIN_EXE_gossip-lab"));
+        lab.args("what-if --protocol redis -n 6 --change node-timeout=14s --runs 1".split(' '));
+        let output = lab.args(commands.iter().flat_map(|command| ["--at", command])).output().unwrap();
+        assert!(output.status.success());
+        let notes = String::from_utf8(output.stderr).unwrap();
+        let warning = notes.lines().find_map(|line| line.split_once("” falls within “Time to restore service”"));
+        assert_eq!(warning.map(|(start, _)| start.trim_start_matches("note: “")), expected, "{notes}");
     }
 }

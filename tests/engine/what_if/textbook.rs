@@ -1,5 +1,5 @@
 //! The expected effect of every main setting, from a source or from our own reasoning. None of it is read from the
-//! protocols' declarations. Each row starts from the page's default run, and plays the setting's experiment.
+//! protocols' declarations. Each row starts from the page's default run, and accepts the offer.
 
 use super::{answer, comparison, row};
 use crate::sampling::every_nth;
@@ -37,7 +37,7 @@ const REPAIR: &str = "Our reasoning: a repair takes messages, and without it a n
 
 /// Each row has a protocol, a change, the expected effects on the measures, and their source.
 ///
-/// A change may be followed by the action to measure. `+` means an increase, `-` a decrease, and `=` no difference. A
+/// A change may be followed by further arguments. `+` means an increase, `-` a decrease, and `=` no difference. A
 /// trailing `?` marks a cost that is mostly not modeled: if it does not appear, the answer must say so.
 const TABLE: &[(&str, &str, &str, &str)] = &[
     ("rumor", "nodes=20", "+spread-time +messages", SIZE),
@@ -71,8 +71,8 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("push-sum", "latency=1s", "+estimate-time =messages", DELAY),
     ("heartbeat", "latency=1s", "+detection-time", DELAY),
     ("heartbeat", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
-    ("heartbeat", "protocol=swim", "-messages", SWIM),
-    ("heartbeat", "protocol=heartbeats", "+detection-time -messages", GOSSIP),
+    ("heartbeat", "protocol=swim --suggested", "-messages", SWIM),
+    ("heartbeat", "protocol=heartbeats --suggested", "+detection-time -messages", GOSSIP),
     ("heartbeat", "nodes=20", "+detection-time +messages", SIZE),
     ("heartbeat", "loss=70%", "+believed-dead", SILENCE),
     ("heartbeat", "timeout=2s", "-detection-time +believed-dead", TIMEOUT),
@@ -92,7 +92,7 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("swim", "latency=1s", "+detection-time", DELAY),
     ("swim", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
     ("swim", "loss=50% --at '3s rolling 4-6 1 2s 1s'", "+false-deaths", SILENCE),
-    ("swim", "protocol=heartbeat", "+messages", SWIM),
+    ("swim", "protocol=heartbeat --suggested", "+messages", SWIM),
     ("serf", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
     ("serf", "nodes=20", "+detection-time +messages", SIZE),
     ("serf", "loss=70%", "+believed-dead", SILENCE),
@@ -151,7 +151,7 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
 
 fn failures(&(protocol, change, expected, source): &(&str, &str, &str, &str)) -> Vec<String> {
     let nodes = Registry::builtin().find(protocol).unwrap().default_nodes;
-    let answer = answer(&format!("--protocol {protocol} --nodes {nodes} --suggested --change {change}"));
+    let answer = answer(&format!("--protocol {protocol} --nodes {nodes} --change {change}"));
     let check = |effect: &str| {
         let (sign, measure) = effect.trim_end_matches('?').split_at(1);
         let (comparison, row) = (comparison(&answer, measure), row(&answer, measure));
