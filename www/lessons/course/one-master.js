@@ -3,7 +3,7 @@ import { COLORS } from '../growth.js';
 import { onRing } from '../places.js';
 import { allLivingKnow, lasted, most } from '../reading.js';
 
-/** @import { Cast, Take, Takes } from '../types.js' */
+/** @import { Cast, Take } from '../types.js' */
 
 /** So many messages at one node in a round of gossip have a chance below 10^-12. */
 const FEW = 20;

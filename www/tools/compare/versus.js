@@ -7,7 +7,7 @@ import { html } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
 import { variablesOf, varied } from './variables.js';
 
-/** @import { Catalog, Knob, Problem, Setup } from '../../engine/types.js' */
+/** @import { Problem, Setup } from '../../engine/types.js' */
 
 /** The class's first question. */
 const FIRST = 'fanout';

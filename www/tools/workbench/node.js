@@ -2,7 +2,7 @@
 import { BELIEF } from '../../engine/frame.js';
 import { button } from '../../actions/buttons.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
-import { beliefWord, count, list, seconds, translated, words } from '../../words/words.js';
+import { beliefWord, count, list, translated, words } from '../../words/words.js';
 import { deedName } from './deeds.js';
 
 /** @import { App } from '../../app.js' */
