@@ -179,7 +179,7 @@ test('What if changes the stop rule with the shape, and says so', async ({ page 
   await page.keyboard.press(',');
   const topology = await chooseSetting(page, 'topology');
   await topology.selectOption('star');
-  await expect(page.getByText(words.whatIf.stopRule())).toBeVisible();
+  await expect(page.locator('#what-if').getByText(words.whatIf.stopRule())).toBeVisible();
   await expect(opener(page)).toHaveText('Push gossip · 4 nodes · star');
 });
 

@@ -2,6 +2,7 @@
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { spreadOf } from '../../../www/engine/rounds.js';
 import { COURSE } from '../../../www/lessons/course.js';
 import { openingAt } from '../../../www/session/opening.js';
 import { typicalOf } from '../../../www/tools/workbench/what-if/typical.js';
@@ -148,9 +149,22 @@ test('at 50 nodes and 30% loss, the stage plays a run that ends in the median ro
   app.session.pause();
   await app.run.seek(60e6);
   await frame(0);
+  assert.equal(spreadOf(app.run.shown).rounds.at(-1).round, after);
   // Round 0 has a bar too.
   const lastRound = (side) => document.querySelector(`.spread path.${side}`).getAttribute('d').split('M').length - 2;
   assert.deepEqual([lastRound('old'), lastRound('new')], [before, after]);
+});
+
+test('the verdict says when a shape has ended the stop rule, and when only the number of nodes adds traffic', async () => {
+  await lecture(openingAt(20), []);
+  await change('topology', 'ring');
+  await reveal();
+  assert.ok(caption().endsWith(words.whatIf.stopRule()), caption());
+  // Das, Gupta and Motivala: SWIM's load per member does not depend on the group's size.
+  await lecture(scenario('protocol swim; nodes 12'), ['kill 5']);
+  await change('nodes', '50');
+  await reveal();
+  assert.ok(caption().endsWith(words.whatIf.flatLoad), caption());
 });
 
 test('the run on stage has the result of its sample, also where the seed draws the victim or the keys', async () => {
