@@ -18,7 +18,7 @@ export default {
       'told. Node 1 then writes “{sushi}”.',
     steps: {
       meet: [
-        'Node 1 writes “{pizza}” and passes it on.',
+        'Node 1 writes “{pizza}” and passes it on. These nodes never stop.',
         'Node 1 wrote “{pizza}”, and it reached node 4 through node 3.',
       ],
       guess: 'Node 3 crashes. Next, node 1 will change lunch to {sushi}.',

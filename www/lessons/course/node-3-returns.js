@@ -32,7 +32,7 @@ export default {
         'Now the same restart with pull: node 3 asks a random peer.',
         'With pull, node 3 asks node {peer} and gets {sushi}. Any peer would have done.',
       ],
-      end: 'A round of push misses node 3 in {missed} of runs. A round of pull never does.',
+      end: 'A round of push misses node 3 in {missed} of runs. With all peers up, pull never does.',
     },
     question: 'Which is guaranteed to update node 3 in one round?',
     options: {

@@ -64,7 +64,7 @@ export default {
       label: 'Whispers per child',
       result: 'When each child tells {value}, the rumor reaches {reached} of the 15 children.',
     },
-    next: 'Drag the slider to the fewest whispers that reach all 15 children.',
+    next: 'Drag the slider to the fewest whispers per child that reach all 15.',
     nextAnswer:
       'Typically 3, but that fails in two runs out of five. More whispers make a miss rarer, yet even 5 can miss a ' +
       'child.',

@@ -6,7 +6,7 @@ export default {
     'die anderen es erfahren. Dann schreibt Knoten 1 „{sushi}“.',
   steps: {
     meet: [
-      'Knoten 1 schreibt „{pizza}“ und gibt es weiter.',
+      'Knoten 1 schreibt „{pizza}“ und gibt es weiter. Diese Knoten hören nie auf.',
       'Knoten 1 schrieb „{pizza}“, und es kam über Knoten 3 zu Knoten 4.',
     ],
     guess: 'Knoten 3 stürzt ab. Gleich schreibt Knoten 1 „{sushi}“.',

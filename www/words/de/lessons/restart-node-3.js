@@ -18,7 +18,7 @@ export default {
       'Nun derselbe Neustart mit Pull: Knoten 3 fragt einen zufälligen anderen.',
       'Bei Pull fragt Knoten 3 Knoten {peer} und erhält {sushi}. Jeder andere hätte auch genügt.',
     ],
-    end: 'Eine Runde Push verfehlt Knoten 3 in {missed} der Läufe, eine Runde Pull nie.',
+    end: 'Eine Runde Push verfehlt Knoten 3 in {missed} der Läufe. Pull nie, wenn alle laufen.',
   },
   question: 'Womit holt Knoten 3 sicher in einer Runde auf?',
   options: {

@@ -6,7 +6,7 @@ export default {
     'lo sepan. Después, el nodo 1 escribe «{sushi}».',
   steps: {
     meet: [
-      'El nodo 1 escribe «{pizza}» y lo difunde.',
+      'El nodo 1 escribe «{pizza}» y lo difunde. Estos nodos nunca paran.',
       'El nodo 1 escribió «{pizza}», que llegó al nodo 4 a través del nodo 3.',
     ],
     guess: 'El nodo 3 se cae. Ahora el nodo 1 va a escribir «{sushi}».',

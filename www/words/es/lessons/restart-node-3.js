@@ -18,7 +18,7 @@ export default {
       'Ahora el mismo reinicio con pull: el nodo 3 pregunta a otro al azar.',
       'Con pull, el nodo 3 pregunta al {peer} y recibe {sushi}. Cualquier otro habría servido.',
     ],
-    end: 'Una ronda de push omite al nodo 3 en el {missed} de las ejecuciones; una de pull, nunca.',
+    end: 'Una ronda de push omite al nodo 3 el {missed} de las veces; pull, con todos activos, nunca.',
   },
   question: '¿Qué actualiza seguro al nodo 3 en una ronda?',
   options: {

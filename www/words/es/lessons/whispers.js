@@ -40,7 +40,7 @@ export default {
     label: 'Susurros por niño',
     result: 'Si cada niño se lo cuenta a {value}, el rumor llega a {reached} de los 15 niños.',
   },
-  next: 'Busca con el deslizador el mínimo de susurros que llega a los 15 niños.',
+  next: 'Busca con el deslizador el mínimo de susurros por niño que llega a los 15.',
   nextAnswer:
     'Suelen bastar 3, pero fallan dos de cada cinco veces. Con más susurros los fallos son más raros, pero incluso ' +
     'con 5 puede quedar fuera un niño.',
