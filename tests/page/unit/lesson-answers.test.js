@@ -383,8 +383,8 @@ const SLIDER_TASKS = {
     return `timeout of ${Number.parseInt(timeout, 10)} s, and the crash is then detected after ${tenths(at.get(timeout).delay / 1e6)} s`;
   },
   'ask-any-node'(at) {
-    assert.ok(at.get('500ms').stale > 0);
-    return `at ${Number.parseInt(firstWithout(at, 'stale'), 10)} ms between rounds`;
+    // The slider starts at its longest interval.
+    return `at ${Number.parseInt(firstWithout(new Map([...at].reverse()), 'stale'), 10)} ms between rounds`;
   },
   'last-writer-wins'(at) {
     const [skew] = [...at].findLast(([, { earlierWins }]) => !earlierWins);

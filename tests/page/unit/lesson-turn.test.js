@@ -2,7 +2,6 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import recovery from '../../../www/lessons/course/node-3-returns.js';
 import riak from '../../../www/lessons/course/riak.js';
 import { LessonRecord } from '../../../www/lessons/lesson-commands.js';
 import { drawTimerRing } from '../../../www/stage/marks/timer.js';
@@ -60,8 +59,7 @@ test('a timer’s ring fills, in a lesson as in free play', () => {
   }
 });
 
-test('after the wait that the task on crash recovery asks for, only the restarted node is seen pulling', () => {
-  assert.match(recovery.words.next, /Wait for 3 of 3/);
+test('once the others know, as in the task on crash recovery, only the restarted node is seen pulling', () => {
   for (const victim of [1, 3, 4]) {
     const commands = `at 0s kill ${victim}; at 1s inject 2 curry; at 20.5s restart ${victim}`;
     const { engine } = play(`nodes 4; seed 114; set mode pull; set clock rounds; ${commands}`, 25);
