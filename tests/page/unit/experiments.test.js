@@ -120,6 +120,13 @@ test('Keep this setting names the commands that no longer apply, and a kept size
   assert.match(app.notice.sentence, /add-node.*kill 7/);
 });
 
+test('a kept size does not bring rounds that would ignore a latency that the user has set', async () => {
+  await lecture(openingAt(4), ['set latency 3s']);
+  await change('nodes', '5');
+  await press('keepSetting');
+  assert.deepEqual([app.setup.knobs.clock, app.run.history.commands], [undefined, ['2s set latency 3s']]);
+});
+
 test('a second setting replaces the first, and says so', async () => {
   await lecture(openingAt(50), ['inject 1 pizza']);
   await change('loss', '30%');

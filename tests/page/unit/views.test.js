@@ -92,7 +92,7 @@ test('a counter that has received nothing keeps its zero count', async () => {
   const writes = 'at 0s cut 1 > 2; at 0s inject 1; at 0s inject 2';
   const source = play(`protocol anti-entropy; nodes 2; set merge counter; set mode push; ${writes}`, 3);
   const spec = { kind: 'state', nodes: [1, 2], keys: ['update:1:0', 'update:2:0'], merge: 'keeps', since: 1 };
-  assert.match((await view(source, spec)).texts.join(' '), /received keeps n1: 0 n2: 1/);
+  assert.match((await view(source, spec)).texts.join(' '), /had n1: 0 n2: 1 has n1: 0 n2: 1/);
 });
 
 test('a node that left does not look like one that crashed', () => {
