@@ -140,7 +140,7 @@ export class HostDeck {
   #whatIfUses(pageKey) {
     if (!this.#app.session.modes.has('what-if')) return false;
     // Beside a lesson, the forward key is What if's only to confirm what the back key has selected.
-    const hasSelection = Boolean(document.getElementById('what-if')?.dataset.selected);
+    const hasSelection = Boolean(document.body.dataset.remote);
     return pageKey === 'PageUp' || hasSelection || !this.#lessons()?.track;
   }
 

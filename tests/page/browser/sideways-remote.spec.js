@@ -77,7 +77,7 @@ test('they work What if and the title’s menu, but a field keeps them, and a he
   await row.focus();
   for (let count = 0; count < 4; count += 1) await page.keyboard.down('ArrowLeft');
   await page.keyboard.up('ArrowLeft');
-  await expect(row).toHaveAttribute('data-selected', 'protocol');
+  await expect(page.locator('body')).toHaveAttribute('data-remote', 'protocol');
 
   const title = page.locator('[data-action=title]');
   await expect(async () => {

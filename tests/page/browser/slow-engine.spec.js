@@ -24,7 +24,7 @@ test('a smaller run can open while the workbench reads a node that it lacks', as
   await untilHeld(page, 'create');
   await releaseRequests(page, ['reports', 'create']);
   await expect(status(page)).toContainText('of 3 ');
-  await expect(side).not.toContainText('Node 9');
+  await expect(side).toBeHidden();
 });
 
 test('the nodes of the Topology view never move when a link is added', async ({ page }) => {

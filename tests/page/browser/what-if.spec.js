@@ -191,10 +191,7 @@ test('the remote’s outline reaches the results’ buttons without waiting for 
   const outlined = await page.evaluate(() =>
     Array.from({ length: 16 }, () => {
       document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageUp', bubbles: true }));
-      return (
-        document.querySelector('#what-if-panel .selected')?.dataset.action ??
-        document.getElementById('what-if').dataset.selected
-      );
+      return document.querySelector('#what-if-panel .selected')?.dataset.action ?? document.body.dataset.remote;
     }),
   );
   expect(outlined.join()).toMatch(/fanout,sideBySide,keepSetting,.*resultDetails/);
