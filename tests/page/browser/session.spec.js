@@ -155,7 +155,7 @@ class Walk {
     let { origin } = this.entry;
     while (activity && origin?.state.activity === activity) origin = origin.origin;
     if (origin) this.entries.push({ ...origin });
-    else this.entry.state = { ...this.state, activity: 'free' };
+    else this.entry.state = { ...this.state, activity: 'free', narrates: false };
   }
 }
 
@@ -255,7 +255,7 @@ const MOVES = {
     },
   },
   leave: {
-    when: ({ state }) => state.activity === 'lesson' && !state.narrates,
+    when: ({ state }) => state.activity === 'lesson',
     async make(page, walk) {
       await press(page, words.lesson.leave);
       walk.goBack('lesson');
