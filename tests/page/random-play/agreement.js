@@ -115,11 +115,13 @@ function pictureOf({ frame }) {
 
 /** @param {Moment} moment */
 function* compareFaces(moment) {
-  const { coloring, nodes = [] } = pictureOf(moment);
+  const { question, coloring, nodes = [] } = pictureOf(moment);
   for (const { look, face } of nodes) {
     const hasVerdictColor = look === coloring.counted || look.fill === LOOKS.verdict.fill;
     if (/\bdead$/.test(face) && !hasVerdictColor) yield `a face says “${face}” without the color of a verdict`;
-    if (look.fill === LOOKS.verdict.fill && !/dead$|other side$|^leaves$/.test(face)) {
+    // If a counted node never listed the subject, the count and its color claim only that it is absent.
+    const isAbsence = face === 'says absent' && look === coloring.counted && question.awareness.includes('unaware');
+    if (look.fill === LOOKS.verdict.fill && !/dead$|other side$|^leaves$/.test(face) && !isAbsence) {
       yield `a face with the color of a verdict says “${face}”`;
     }
   }

@@ -87,7 +87,9 @@ test('any history with the same settings, size and last kind of action gets the 
     const [protocol, own] = pick(Object.entries(SYSTEMS));
     const kept = { nodes: pick(['4', '7', '12']), ...pick([{}, { latency: '300ms' }]) };
     const actions = Object.keys(ACTIONS).filter((text) => protocol === 'dynamo' || ACTIONS[text] !== 'request');
-    const history = Array.from({ length: pick([1, 3, 6]) }, () => pick(pick([actions, OTHERS])));
+    // Heartbeats have a fixed list of members.
+    const others = OTHERS.filter((text) => protocol !== 'heartbeat' || text !== 'add-node');
+    const history = Array.from({ length: pick([1, 3, 6]) }, () => pick(pick([actions, others])));
     const [name, value] = pick([own, 'loss=50%', 'latency=1s', 'nodes=20']).split('=');
     await lecture(opened(protocol, kept), history, pick([0.1, 2, 45]));
     const subject = subjectOf(app.run);
