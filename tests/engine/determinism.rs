@@ -3,6 +3,7 @@
 //! The expected digests are in `tests/snapshots/golden.txt`. A commit that changes one must give the reason.
 //! `tests/page/unit/digests.test.js` checks the wasm engine against the same digests.
 
+use gossip_workshop::knob::parse_duration;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
@@ -61,11 +62,25 @@ fn advancing_in_small_steps_gives_the_same_digest() {
     }
 }
 
-/// Only large clusters group their gossip entries. The digest is from release b83e716, which listed every entry.
+/// Only large clusters group their gossip entries. The digest is from release 0.2.12.
 #[test]
 #[ignore = "slow"]
-fn grouped_gossip_entries_do_not_change_a_redis_restart() {
-    let text = "gossip 4; protocol redis; nodes 330; seed 3; at 5s kill 1-40,280-330; at 12s clock 100-120 +700ms
+fn a_redis_restart_with_grouped_gossip_entries_keeps_its_digest() {
+    let text = "gossip 8; protocol redis; nodes 330; seed 3; at 5s kill 1-40,280-330; at 12s clock 100-120 +700ms
                 at 38s restart 1 empty; at 38100ms meet 1; at 39s restart all";
-    assert_eq!(digest_after(41, text), "04c35aef339d6042");
+    assert_eq!(digest_after(41, text), "6a36195976417e41");
+}
+
+/// Release 0.2.12 gave these digests, for every protocol, topology, command and setting.
+#[test]
+#[ignore = "slow"]
+fn the_digests_of_release_7597f9e_hold() {
+    let rows = Vec::from_iter(include_str!("../fixtures/released/7597f9e/digests.tsv").lines().skip(1));
+    assert_eq!(rows.len(), 303);
+    for row in rows {
+        let [until, digest, text] = Vec::from_iter(row.split('\t'))[..] else { panic!("{row}") };
+        let mut run = registry::begin(&scenario::read(text).expect(text)).expect(text);
+        run.advance(Instant::ZERO + parse_duration(until).expect(until), u64::MAX);
+        assert_eq!(format!("{:016x}", run.digest()), digest, "{text}");
+    }
 }

@@ -12,7 +12,7 @@ struct Release {
     json_commands: usize,
 }
 
-const RELEASES: [Release; 7] = [
+const RELEASES: [Release; 8] = [
     Release {
         commit: "c9f01bf",
         runs: &[
@@ -74,6 +74,7 @@ const RELEASES: [Release; 7] = [
         inputs: &[],
         json_commands: 2,
     },
+    Release { commit: "7597f9e", runs: &["kept-failure.gossip", "program.gossip"], inputs: &[], json_commands: 3 },
 ];
 
 fn lab(release: &Release, name: &str) -> Lab {
@@ -120,7 +121,7 @@ fn json_output_keeps_its_fields() {
 
 #[test]
 fn sweeps_of_measures_print_the_csv_that_the_lab_and_the_command_line_saved() {
-    for (release, count) in [(&RELEASES[5], 2), (&RELEASES[6], 1)] {
+    for (release, count) in [(&RELEASES[5], 2), (&RELEASES[6], 1), (&RELEASES[7], 1)] {
         let lab = lab(release, "csv");
         let commands = fixture(release.commit, "commands.txt");
         let csv_commands: Vec<_> = commands.lines().filter_map(|line| line.split_once(" --csv > ")).collect();
