@@ -3,9 +3,11 @@ import { readFileSync } from 'node:fs';
 import { expect, press, lenientTest as test } from './fixtures.js';
 
 const FILE = new URL('../../../examples/minimal.html', import.meta.url);
+/** The example as users have copied it. If it fails, correct the engine, and not this file. */
+const FROZEN = new URL('../../fixtures/documented/npm/minimal.html', import.meta.url);
 const [BLUE, GRAY, FADED] = ['65,105,225', '105,105,105', '220,220,220'];
 
-test('the minimal page plays the four-node exercise', async ({ page }) => {
+async function playExercise({ page }) {
   const errors = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   await page.goto('/examples/minimal.html');
@@ -47,6 +49,14 @@ test('the minimal page plays the four-node exercise', async ({ page }) => {
   await play();
   await expectState('3 of 3', BLUE);
   expect(errors).toEqual([]);
+}
+
+test('the minimal page plays the four-node exercise', playExercise);
+
+test('a frozen copy of the minimal page still plays it', async ({ page }) => {
+  const body = readFileSync(FROZEN);
+  await page.route('**/examples/minimal.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
+  await playExercise({ page });
 });
 
 test('opened from disk, the minimal page says how to serve it', async ({ page }) => {

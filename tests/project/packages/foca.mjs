@@ -13,7 +13,7 @@ await withPage(async (page) => {
   await chooser.setFiles(process.argv[2]);
   await expect(page.getByRole('complementary', { name: 'Engine in use' })).toContainText('Running your engine');
 
-  await page.goto(linkTo('gossip 4\nprotocol foca\nnodes 6\nat 0s kill 3\n', '', PAGE));
+  await page.goto(linkTo('gossip 8\nprotocol foca\nnodes 6\nat 0s kill 3\n', '', PAGE));
   await expect(status(page)).toContainText('1 down');
   await expect(page.getByRole('button', { name: /^Node 3,/ })).toContainText('marked dead by 5');
 

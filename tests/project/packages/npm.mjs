@@ -16,10 +16,33 @@ const install = (source) => execSync(`npm install --no-audit --no-fund "${source
 const load = (name) => import(pathToFileURL(createRequire(join(root, 'main.js')).resolve(name)));
 
 cpSync(new URL('consumer', import.meta.url), root, { recursive: true });
+// Frozen copies of what the docs show. If one fails, correct the package, and not the copy.
+cpSync(new URL('../../fixtures/documented/npm', import.meta.url), root, { recursive: true });
 install(tarball);
 const result = node('main.js');
 
 test('it runs in Node without flags', () => assert.match(result, /^Result: 9 nodes/));
+
+test('the program of its README still runs', () => assert.match(node('readme.js'), /node: 3,\s+at: 5000000,/));
+
+test('the reports that docs/reports.md shows still answer', () => {
+  const reports = JSON.parse(node('reports.js'));
+  for (const [call, report] of Object.entries(reports)) assert.ok(Object.keys(report ?? {}).length > 0, call);
+  assert.equal(reports.questions.questions[0].kind, 'dead');
+  assert.deepEqual([reports.gauge.observer, reports.gauge.subject], [1, 3]);
+  assert.ok(reports.log.some(({ id }) => id === 'suspected'));
+});
+
+test('the functions that its README and docs/library.md name still answer', () => {
+  const { catalog, trials, compare, own_experiment: experiment, zeros, problem } = JSON.parse(node('library.js'));
+  assert.ok(catalog.protocols.some(({ name }) => name === 'swim'));
+  // Each of the 20 seeds has every metric, and whether it waited in vain.
+  assert.equal(trials.length, 20 * (catalog.metrics.length + 1));
+  assert.equal(compare.verdict, 'less');
+  assert.equal(experiment.after.knobs.fanout, '3');
+  assert.ok(zeros.some(({ setting }) => setting === 'probe-interval'));
+  assert.deepEqual(Object.keys(problem), ['field', 'message']);
+});
 
 test('it includes the licenses', () => {
   const licenses = { 'LICENSE-MIT': /Permission/, 'LICENSE-APACHE': /Apache/, 'THIRD-PARTY-NOTICES.txt': /libm/ };

@@ -1,6 +1,6 @@
 import { catalog, parse_scenario, type trace, Workshop } from 'gossip-workshop';
 
-const run = new Workshop(parse_scenario('gossip 4'));
+const run = new Workshop(parse_scenario('gossip 8'));
 export const events: trace.TraceEvent[] = run.trace(0, Uint32Array.of(1), 10).events(run, 0);
 
 // @ts-expect-error A setup is an object.

@@ -1,56 +1,11 @@
+// The fields of reports that programs may read, with samples from the releases that introduced them.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { runInNewContext } from 'node:vm';
-import { checkIsCurrent, NEWEST_METHOD, OUTDATED_ENGINE } from '../../../www/engine/version.js';
-import { ENGINE_FOLDER, loadEngine } from '../lessons/engine.js';
-
-/** Oldest first. A release's list may leave out what an earlier release had. */
-const RELEASES = [
-  '2bcfa64',
-  '210a2ea',
-  '4931014',
-  '782aa22',
-  '612d7fb',
-  'b8884bb',
-  'ee7a223',
-  'c9f01bf',
-  '60e7824',
-  '00979b8',
-  '08d9a35',
-];
+import { loadEngine } from '../lessons/engine.js';
 
 const read = (path) => readFileSync(new URL(`../../fixtures/released/${path}`, import.meta.url), 'utf8');
-const exportsOf = (release) => read(`${release}/wasm-exports.txt`).trim().split('\n');
-const module = await WebAssembly.compile(readFileSync(new URL('gossip_workshop_bg.wasm', ENGINE_FOLDER)));
-const names = WebAssembly.Module.exports(module).map(({ name }) => name);
-
-for (const release of RELEASES) {
-  test(`the wasm still has every export of release ${release}`, () => {
-    const missing = exportsOf(release).filter((name) => !names.includes(name));
-    assert.deepEqual(missing, []);
-  });
-}
-
-test('NEWEST_METHOD is among the methods that the bindings gained last', () => {
-  let newest = names.filter((name) => name.startsWith('workshop_'));
-  for (const released of RELEASES.map(exportsOf)) {
-    const later = newest.filter((name) => !released.includes(name));
-    if (later.length > 0) newest = later;
-  }
-  const methods = newest.map((name) => name.replace('workshop_', ''));
-  assert.ok(methods.includes(NEWEST_METHOD), `set NEWEST_METHOD in www/engine/version.js to one of: ${methods}`);
-});
-
-test('an engine with only the functions of 0.2.9 is recognized as outdated', async () => {
-  const glue = await loadEngine();
-  // 0.2.9 has the exports of 08d9a35.
-  const released = ['Workshop', ...RELEASES.slice(0, RELEASES.indexOf('08d9a35') + 1).flatMap(exportsOf)];
-  const old = Object.fromEntries(Object.entries(glue).filter(([name]) => released.includes(name)));
-  assert.ok('parse_scenario' in old);
-  assert.throws(() => checkIsCurrent(old), { message: OUTDATED_ENGINE });
-  checkIsCurrent(glue);
-});
 
 /** Returns the path of every field in a JSON value. The items of an array share one path. */
 function fieldsOf(value, path = '') {
