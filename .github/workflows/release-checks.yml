@@ -15,9 +15,6 @@ jobs:
     timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
-        with:
-          # `semver` compares with an earlier commit.
-          fetch-depth: 0
       - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
       - uses: actions/setup-node@v7
         with:
