@@ -1,6 +1,7 @@
 //! The list of protocols, with their types erased, and the functions that validate a setup and start a run.
 
-pub mod corrections;
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
+pub(crate) mod corrections;
 mod error;
 mod experiment;
 mod failure;

@@ -122,22 +122,10 @@ pub fn protocols_for(setup: JsValue) -> Result<JsValue, JsValue> {
     reply(registry().protocols_for(&from_js(setup)?))
 }
 
-/// Converts a setup to another protocol, keeping the settings that mean the same in both.
-#[wasm_bindgen]
-pub fn with_protocol(setup: JsValue, protocol: &str) -> Result<JsValue, JsValue> {
-    reply(registry().with_protocol(&from_js(setup)?, protocol))
-}
-
 /// Returns the `SearchPlan` for a setup: the cluster in which to search for a failure, and the properties to test.
 #[wasm_bindgen]
 pub fn plan_search(setup: JsValue) -> Result<JsValue, JsValue> {
     reply(registry().plan_search(&from_js(setup)?))
-}
-
-/// Tries the fault schedules numbered `first..end`, and returns the best `FailingSchedule`, or null if none fails.
-#[wasm_bindgen]
-pub fn scan_for_failure(setup: JsValue, search: JsValue, first: u32, end: u32) -> Result<JsValue, JsValue> {
-    reply(registry().scan_for_failure(&from_js(setup)?, &read("search", search)?, first..end))
 }
 
 /// Tries the fault schedules numbered `first..end`. Returns a `FailureScan`: the best failing schedule, if any, and the

@@ -37,6 +37,11 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
     if !runs.missing_metrics.is_empty() {
         note(format!("Some or all files have no column for {}.", Vec::from_iter(runs.missing_metrics).join(", ")));
     }
+    if runs.has_replaced_model {
+        note(
+            "These runs were measured on an older model of TCP, which has changed. Repeating them gives other results.",
+        );
+    }
     if runs.repeated > 0 {
         note(format!(
             "The program's errors are not in the input, so {} runs were repeated to find them.",
@@ -92,6 +97,7 @@ struct Runs<'a> {
     /// within a combination, and grows from one to the next.
     cells: BTreeMap<i64, (Cell, Outcomes)>,
     missing_metrics: BTreeSet<&'static str>,
+    has_replaced_model: bool,
     /// Why programs crashed, by the key in `cells` and the seed.
     errors: BTreeMap<(i64, u32), ProgramError>,
     /// How many runs were repeated because their file has no error columns.
@@ -138,6 +144,7 @@ impl<'a> Runs<'a> {
                 Entry::Occupied(entry) => entry.into_mut(),
                 Entry::Vacant(entry) => {
                     let cell = row.cell()?;
+                    self.has_replaced_model |= row.has_replaced_model();
                     if cell.setup.seed != seed.to_string() {
                         return Err(row.error("The columns seed and scenario name different seeds."));
                     }

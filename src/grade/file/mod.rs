@@ -10,6 +10,7 @@ use super::plan::{Plan, Requirement};
 use super::{Assignment, Test, challenges};
 use crate::knob::{Knob, Problem, parse_duration};
 use crate::protocols::program::{self, STARTER, budget::BUDGETS, one_line};
+use crate::sim::migration;
 use crate::time::{Duration, Instant};
 use crate::{registry, text};
 use event::Event;
@@ -179,7 +180,8 @@ fn parse_schedule(scenario: &Yaml, nodes: u32, smallest: u32) -> Result<Schedule
 fn knob_values(field: Option<&Yaml>, knobs: &[Knob]) -> Result<Vec<(String, String)>, Problem> {
     let names: Vec<_> = knobs.iter().map(|knob| knob.name).collect();
     let mut values = Vec::new();
-    for (name, value) in field.map_or(Ok(Vec::new()), |field| field.entries(&names))? {
+    let is_retired = |name: &str, value: &str| migration::is_retired("program", name, value);
+    for (name, value) in field.map_or(Ok(Vec::new()), |field| field.entries_except(&names, is_retired))? {
         let knob = knobs.iter().find(|knob| knob.name == name).expect("unknown keys were refused");
         knob.parse(value.text()?).map_err(|problem| value.problem(&problem.message))?;
         values.push((name.into(), value.text()?.into()));

@@ -89,10 +89,22 @@ impl Yaml {
 
     /// Returns a mapping's entries. Unknown and repeated keys are errors.
     pub fn entries(&self, allowed: &[&str]) -> Result<Vec<(&str, &Self)>, Problem> {
+        self.entries_except(allowed, |_, _| false)
+    }
+
+    /// Like [`entries`](Self::entries), but leaves out each key and plain value for which `is_skipped` returns `true`.
+    pub fn entries_except(
+        &self,
+        allowed: &[&str],
+        is_skipped: impl Fn(&str, &str) -> bool,
+    ) -> Result<Vec<(&str, &Self)>, Problem> {
         let Value::Map(items) = &self.value else { return Err(self.problem("Expected lines of “key: value”.")) };
         let mut entries = Vec::new();
         for [key, value] in items.as_chunks().0 {
             let name = key.text()?;
+            if value.text().is_ok_and(|value| is_skipped(name, value)) {
+                continue;
+            }
             if !allowed.contains(&name) {
                 return Err(key.unknown("key", name, allowed));
             }

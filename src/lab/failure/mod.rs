@@ -2,7 +2,7 @@
 //!
 //! [`Registry::find_failure`](crate::registry::Registry::find_failure) generates numbered random schedules of faults,
 //! takes the first that fails under several seeds, and shrinks it. A schedule depends only on the setup's seed and its
-//! own number, so workers can [scan](crate::registry::Registry::scan_for_failure) ranges of them in any order.
+//! own number, so workers can [scan](crate::registry::Registry::scan_schedules) ranges of them in any order.
 
 mod judge;
 mod schedule;
@@ -165,7 +165,7 @@ pub struct FailingSchedule {
 /// The result of trying a range of schedules.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct FailureScan {
+pub struct FailureScan {
     pub failing: Option<FailingSchedule>,
     /// The limits of the simulator that have changed any of the runs.
     pub limits: Vec<Limit>,

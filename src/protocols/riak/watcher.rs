@@ -104,8 +104,6 @@ impl Riak {
         node.connections[other.index()] = PeerConnection::default();
         node.forwarded.retain(|(claimant, _)| *claimant != other);
         ctx.disconnect(other, DISTRIBUTION);
-        // Close the reverse direction too, which is a separate connection under the setting `tcp resend`.
-        ctx.disconnect(other, DISTRIBUTION.reply());
         if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
             ctx.mark("down").about(other);
             judge(ctx, other, Belief::Dead);
