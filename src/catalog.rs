@@ -226,7 +226,7 @@ pub fn of_registry(registry: &Registry) -> Catalog {
         limits: Limits { nodes: [1, MAX_NODES], nodes_on_page: [1, MAX_NODES_ON_PAGE], seed: [0, u32::MAX] },
         topologies: SHAPES.iter().map(named).collect(),
         protocols: protocols.collect(),
-        commands: command::all().map(named).collect(),
+        commands: command::COMMANDS.iter().map(named).collect(),
         metrics: METRICS.iter().chain([&LIMITS_REACHED]).map(metric_entry).collect(),
     }
 }

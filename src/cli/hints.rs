@@ -122,7 +122,8 @@ fn with_protocol_names(registry: &Registry, mut arguments: Vec<String>) -> Vec<S
 fn with_known_flags(registry: &Registry, task: &clap::Command, given: &[String]) -> Vec<String> {
     let settings: BTreeSet<_> =
         registry.entries().iter().flat_map(|entry| entry.knobs()).map(|knob| knob.name).collect();
-    let is_command = |name: &str| aliases::target(name).is_some() || command::all().any(|(known, ..)| *known == name);
+    let is_command =
+        |name: &str| aliases::target(name).is_some() || command::COMMANDS.iter().any(|(known, ..)| *known == name);
     let mut arguments = vec![task.get_name().to_string()];
     let mut words = given.iter().peekable();
     while let Some(word) = words.next() {

@@ -1,8 +1,7 @@
 //! Commands as typed data, so that the page need not parse their text.
 
 use crate::protocol::NodeId;
-use crate::sim::command::operation::{Links, Operation};
-use crate::sim::command::{Command, Selection};
+use crate::sim::command::{Command, Links, Selection};
 use serde::Serialize;
 
 /// A command's kind and target nodes. Durations and amounts are available only in the command's text.
@@ -79,35 +78,37 @@ pub enum SelectionView {
 
 impl From<&Command> for CommandView {
     fn from(command: &Command) -> Self {
-        match command.decode() {
-            Operation::Inject(nodes, word) => Self::Inject { nodes: nodes.into(), word: word.map(ToString::to_string) },
-            Operation::Remove(nodes) => Self::Remove { nodes: nodes.into() },
-            Operation::Kill(nodes) => Self::Kill { nodes: nodes.into() },
-            Operation::Restart(nodes, empty) => Self::Restart { nodes: nodes.into(), empty },
-            Operation::Set(knob, value) => Self::Set { knob: knob.into(), value: value.into() },
-            Operation::Partition(groups) => Self::Partition { groups: groups.iter().map(Into::into).collect() },
-            Operation::Cut(Links { from, to, is_one_way }) => {
-                Self::Cut { from: from.into(), to: to.into(), one_way: is_one_way }
+        match command {
+            Command::Inject(nodes, word) => {
+                Self::Inject { nodes: nodes.into(), word: word.as_deref().map(String::from) }
             }
-            Operation::Restore(Links { from, to, is_one_way }) => {
-                Self::Restore { from: from.into(), to: to.into(), one_way: is_one_way }
+            Command::Remove(nodes) => Self::Remove { nodes: nodes.into() },
+            Command::Kill(nodes) => Self::Kill { nodes: nodes.into() },
+            Command::Restart(nodes, empty) => Self::Restart { nodes: nodes.into(), empty: *empty },
+            Command::Set(knob, value) => Self::Set { knob: knob.into(), value: value.into() },
+            Command::Partition(groups) => Self::Partition { groups: groups.iter().map(Into::into).collect() },
+            Command::Cut(Links { from, to, is_one_way }) => {
+                Self::Cut { from: from.into(), to: to.into(), one_way: *is_one_way }
             }
-            Operation::BlockUdp(Links { from, to, is_one_way }) => {
-                Self::BlockUdp { from: from.into(), to: to.into(), one_way: is_one_way }
+            Command::Restore(Links { from, to, is_one_way }) => {
+                Self::Restore { from: from.into(), to: to.into(), one_way: *is_one_way }
             }
-            Operation::Isolate(nodes) => Self::Isolate { nodes: nodes.into() },
-            Operation::Heal => Self::Heal,
-            Operation::Delay(from, to, _) => Self::Delay { from: from.into(), to: to.into() },
-            Operation::Drop(target) => Self::Drop { from: target.from, to: target.to },
-            Operation::AddNode(via) => Self::AddNode { via },
-            Operation::Freeze(nodes) => Self::Freeze { nodes: nodes.into() },
-            Operation::Thaw(nodes) => Self::Thaw { nodes: nodes.into() },
-            Operation::Slow(nodes, _) => Self::Slow { nodes: nodes.into() },
-            Operation::Clock(nodes, _) => Self::Clock { nodes: nodes.into() },
-            Operation::Drift(nodes, _) => Self::Drift { nodes: nodes.into() },
-            Operation::Corrupt(nodes) => Self::Corrupt { nodes: nodes.into() },
-            Operation::Rolling(rolling) => Self::Rolling { nodes: SelectionView::from(&rolling.nodes) },
-            Operation::Own(own) => {
+            Command::BlockUdp(Links { from, to, is_one_way }) => {
+                Self::BlockUdp { from: from.into(), to: to.into(), one_way: *is_one_way }
+            }
+            Command::Isolate(nodes) => Self::Isolate { nodes: nodes.into() },
+            Command::Heal => Self::Heal,
+            Command::Delay(from, to, _) => Self::Delay { from: from.into(), to: to.into() },
+            Command::Drop(target) => Self::Drop { from: target.from, to: target.to },
+            Command::AddNode(via) => Self::AddNode { via: *via },
+            Command::Freeze(nodes) => Self::Freeze { nodes: nodes.into() },
+            Command::Thaw(nodes) => Self::Thaw { nodes: nodes.into() },
+            Command::Slow(nodes, _) => Self::Slow { nodes: nodes.into() },
+            Command::Clock(nodes, _) => Self::Clock { nodes: nodes.into() },
+            Command::Drift(nodes, _) => Self::Drift { nodes: nodes.into() },
+            Command::Corrupt(nodes) => Self::Corrupt { nodes: nodes.into() },
+            Command::Rolling(rolling) => Self::Rolling { nodes: SelectionView::from(&rolling.nodes) },
+            Command::Own(own) => {
                 Self::Own { name: own.deed.clone(), nodes: SelectionView::from(&own.nodes), words: own.words.clone() }
             }
         }

@@ -2,8 +2,7 @@
 //!
 //! A run is fully determined by its settings, seed and commands. Checkpoints exist only to make seeking fast.
 
-use super::command::operation::Operation;
-use super::command::{self, Timed};
+use super::command::{self, Command, Timed};
 use super::{Simulation, check};
 use crate::knob::Problem;
 use crate::observe::recorder::Recorder;
@@ -206,11 +205,10 @@ impl<P: Protocol> History<P> {
         // `step` can stop partway through a microsecond. Finish it first, so that the run matches a checkpoint taken at
         // this time.
         self.simulation.advance(now, u64::MAX);
-        let operation = command.decode();
-        if let Operation::Drop(target) = operation {
-            self.simulation.check_drop(&target)?;
+        if let Command::Drop(target) = &command {
+            self.simulation.check_drop(target)?;
         }
-        self.simulation.network.check_links(operation)?;
+        self.simulation.network.check_links(&command)?;
         self.simulation.check_growth(&command)?;
         if now < self.seen {
             let commands = self.simulation.commands().to_vec();

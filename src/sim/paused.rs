@@ -165,7 +165,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             Input::Command { command, instruction, cause } => {
                 if let Some(tracer) = &mut self.tracer {
                     let timed = &self.commands[command];
-                    tracer.resume_command(cause, timed.at, timed.text(), matches!(timed.command, Command::Own(_)));
+                    tracer.resume_command(cause, timed.at, timed.text(), timed.command.is_defined_by_protocol());
                 }
                 self.execute(node, command, instruction);
                 self.after_command(command);

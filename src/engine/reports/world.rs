@@ -18,7 +18,7 @@ use crate::report::{
     CommandPhase, Direction, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave, ReplyKind, StopRule,
 };
 use crate::sim;
-use crate::sim::command::dropping::Target;
+use crate::sim::command::Target;
 use crate::sim::command::{Selection, Timed};
 use crate::sim::inspect::exchanges::ExchangeSteps;
 use crate::time::{Duration, Instant};
@@ -76,7 +76,7 @@ pub(crate) trait World: Cluster {
     /// Returns the sender and receiver of an undelivered message that forwards a command with this purpose.
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)>;
     /// Returns whether a `drop` command may match a message.
-    fn may_drop(&self, target: &Target<'_>) -> bool;
+    fn may_drop(&self, target: &Target) -> bool;
 
     // One node's process and state.
 

@@ -3,7 +3,6 @@
 use super::{Sample, distinct, percent, time};
 use crate::knob::Latency;
 use crate::settings::Settings;
-use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Selection};
 use crate::time::{Duration, Instant};
 
@@ -105,18 +104,18 @@ fn faults(sample: &Sample) -> Vec<String> {
         |killed: &Selection| commands().any(|other| matches!(other, Command::Restart(nodes, _) if nodes == killed));
     let heals = commands().any(|command| matches!(command, Command::Heal));
     let describe = |command: &Command| {
-        let sentence = match command.decode() {
-            Operation::Kill(nodes) if !is_restarted(nodes) => "Nodes crash and may stay down.",
-            Operation::Restart(..) => "Nodes crash and restart with empty memory.",
-            Operation::Partition(_) | Operation::Isolate(_) if heals => "The network is partitioned for a while.",
-            Operation::Partition(_) | Operation::Isolate(_) => "The network is partitioned for good.",
-            Operation::Cut(links) if links.is_one_way => "Some links are blocked in one direction.",
-            Operation::Cut(_) => "Some links are blocked in both directions.",
-            Operation::Freeze(_) => "Nodes are paused.",
-            Operation::Clock(..) => "Clocks jump.",
-            Operation::Delay(.., latency) => return Some(format!("Some links have the latency “{latency}”.")),
-            Operation::Slow(_, handling) => return Some(format!("Some nodes need {} per message.", time(handling))),
-            Operation::Set(name, value) if !DESCRIBED.contains(&name) => {
+        let sentence = match command {
+            Command::Kill(nodes) if !is_restarted(nodes) => "Nodes crash and may stay down.",
+            Command::Restart(..) => "Nodes crash and restart with empty memory.",
+            Command::Partition(_) | Command::Isolate(_) if heals => "The network is partitioned for a while.",
+            Command::Partition(_) | Command::Isolate(_) => "The network is partitioned for good.",
+            Command::Cut(links) if links.is_one_way => "Some links are blocked in one direction.",
+            Command::Cut(_) => "Some links are blocked in both directions.",
+            Command::Freeze(_) => "Nodes are paused.",
+            Command::Clock(..) => "Clocks jump.",
+            Command::Delay(.., latency) => return Some(format!("Some links have the latency “{latency}”.")),
+            Command::Slow(_, handling) => return Some(format!("Some nodes need {} per message.", time(*handling))),
+            Command::Set(name, value) if !DESCRIBED.contains(&name.as_str()) => {
                 return Some(format!("The setting “{name}” changes to “{value}”."));
             }
             _ => return None,

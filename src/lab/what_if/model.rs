@@ -9,7 +9,6 @@ use crate::protocol::{NodeId, Protocol, Silence, Update};
 use crate::report::{Action, Clients, Measure, RollingRestart, TradeOff};
 use crate::settings::Settings;
 use crate::sim::Simulation;
-use crate::sim::command::operation::Operation;
 use crate::sim::command::{self, Command, Selection, Timed};
 use crate::time::{Duration, Instant};
 
@@ -120,14 +119,14 @@ impl Model {
 
     /// Returns whether a command is a client's read or write.
     pub(super) fn is_request(&self, command: &Command) -> bool {
-        let Operation::Own(own) = command.decode() else { return false };
+        let Command::Own(own) = command else { return false };
         self.clients.is_some_and(|clients| clients.read == own.deed || clients.is_write(&own.deed))
     }
 
     /// Returns whether any command is a client's read.
     pub(super) fn has_reads(&self) -> bool {
-        self.commands.iter().any(|timed| match timed.command.decode() {
-            Operation::Own(own) => self.clients.is_some_and(|clients| clients.read == own.deed),
+        self.commands.iter().any(|timed| match &timed.command {
+            Command::Own(own) => self.clients.is_some_and(|clients| clients.read == own.deed),
             _ => false,
         })
     }
@@ -145,14 +144,14 @@ impl Model {
 
     /// Returns whether a command blocks links or pauses nodes, even if only for a while.
     pub(super) fn silences_live_nodes(&self) -> bool {
-        let silences = |command: &Command| cuts_off(command) || matches!(command.decode(), Operation::Cut(_));
+        let silences = |command: &Command| cuts_off(command) || matches!(command, Command::Cut(_));
         self.commands.iter().any(|timed| silences(&timed.command))
     }
 
     /// Returns whether the last fault is a pause or a partition, and a later command ends such a fault.
     pub(super) fn does_last_fault_end(&self) -> bool {
         let Some(start) = self.start_of(Action::Crash) else { return false };
-        let ends = self.times_when(|command| matches!(command.decode(), Operation::Thaw(_) | Operation::Heal));
+        let ends = self.times_when(|command| matches!(command, Command::Thaw(_) | Command::Heal));
         !self.times_of(Action::Crash).contains(&start) && ends.last().is_some_and(|end| *end >= start)
     }
 
@@ -160,9 +159,10 @@ impl Model {
     pub(super) fn is_lossless(&self) -> bool {
         let sets_loss = |timed: &Timed| matches!(&timed.command, Command::Set(name, _) if name == "loss");
         let has_loss = self.settings.share("loss") > 0.0 || self.commands.iter().any(sets_loss);
-        let drops = self.commands.iter().any(|timed| {
-            matches!(timed.command.decode(), Operation::Drop(_) | Operation::BlockUdp(_) | Operation::Restore(_))
-        });
+        let drops = self
+            .commands
+            .iter()
+            .any(|timed| matches!(&timed.command, Command::Drop(_) | Command::BlockUdp(_) | Command::Restore(_)));
         !(has_loss || drops || self.silences_live_nodes())
     }
 
@@ -188,11 +188,11 @@ impl Model {
 
     /// Returns the times of the commands that perform an action.
     pub(super) fn times_of(&self, action: Action) -> Vec<Instant> {
-        let performs = |command: &Command| match (action, command.decode()) {
-            (Action::Inject | Action::Average, Operation::Inject(..)) | (Action::Crash, Operation::Kill(_)) => true,
-            (Action::Average, Operation::Own(_) | Operation::AddNode(_)) => true,
-            (Action::ConcurrentWrites, Operation::Inject(..) | Operation::Remove(_)) => true,
-            (Action::RollingRestart, Operation::Rolling(_)) => true,
+        let performs = |command: &Command| match (action, command) {
+            (Action::Inject | Action::Average, Command::Inject(..)) | (Action::Crash, Command::Kill(_)) => true,
+            (Action::Average, Command::Own(_) | Command::AddNode(_)) => true,
+            (Action::ConcurrentWrites, Command::Inject(..) | Command::Remove(_)) => true,
+            (Action::RollingRestart, Command::Rolling(_)) => true,
             (Action::Requests, _) => self.is_request(command),
             _ => false,
         };
@@ -206,9 +206,9 @@ impl Model {
 
     /// Returns the time of the last command that writes, or that brings a replica back.
     pub(super) fn last_write_or_repair(&self) -> Option<Instant> {
-        let times = self.times_when(|command| match command.decode() {
-            Operation::Heal | Operation::Restore(_) | Operation::Restart(..) | Operation::Thaw(_) => true,
-            Operation::Own(own) => self.clients.is_some_and(|clients| clients.is_write(&own.deed)),
+        let times = self.times_when(|command| match command {
+            Command::Heal | Command::Restore(_) | Command::Restart(..) | Command::Thaw(_) => true,
+            Command::Own(own) => self.clients.is_some_and(|clients| clients.is_write(&own.deed)),
             _ => false,
         });
         times.last().copied()

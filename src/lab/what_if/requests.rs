@@ -7,7 +7,6 @@ use crate::lab::facts::{self, CLIENT_TIMEOUT};
 use crate::lab::summary::Summary;
 use crate::protocol::NodeId;
 use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus, Row, Status};
-use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Rolling};
 
 /// Returns a callback that measures the fraction of stale or failed requests, or their median latency.
@@ -26,12 +25,12 @@ pub fn meter(measure: Measure, model: &Model) -> Meter {
 /// replicas keep their disks, the clocks agree, and neither the ring nor the quorums change.
 pub fn why_fresh(model: &Model) -> Option<Reason> {
     let clients = model.clients?;
-    let voids_guarantee = |command: &Command| match command.decode() {
-        Operation::Restart(_, empty) | Operation::Rolling(&Rolling { empty, .. }) => empty,
-        Operation::Clock(..) | Operation::Drift(..) | Operation::Corrupt(_) => true,
-        Operation::AddNode(_) | Operation::Drop(_) | Operation::BlockUdp(_) => true,
-        Operation::Set(name, _) => !["loss", "latency"].contains(&name),
-        Operation::Own(_) => !model.is_request(command),
+    let voids_guarantee = |command: &Command| match command {
+        Command::Restart(_, empty) | Command::Rolling(Rolling { empty, .. }) => *empty,
+        Command::Clock(..) | Command::Drift(..) | Command::Corrupt(_) => true,
+        Command::AddNode(_) | Command::Drop(_) | Command::BlockUdp(_) => true,
+        Command::Set(name, _) => !["loss", "latency"].contains(&name.as_str()),
+        Command::Own(_) => !model.is_request(command),
         _ => false,
     };
     if model.is_sloppy {

@@ -4,22 +4,21 @@
 //! Nodes from `add-node` are renumbered to follow the initial nodes.
 
 use super::faults::node_list;
-use crate::sim::command::growth::{ADD_NODE, is_add_node};
-use crate::sim::command::operation::{Links, Operation};
-use crate::sim::command::{Command, Selection, Timed};
+use crate::sim::command::growth::is_add_node;
+use crate::sim::command::{Command, Links, Selection, Timed};
 use std::collections::BTreeSet;
 
 /// Adapts `commands` from a cluster of `from` nodes to one of `to` nodes. Unaffected commands keep their text.
 pub fn resized(commands: &[String], from: u32, to: u32) -> Vec<String> {
     let parsed: Vec<_> = commands.iter().map(|text| Timed::parse(text).ok()).collect();
     let others = parsed.iter().flatten().filter(|timed| division(&timed.command).is_none());
-    let first_selections = others.filter_map(|timed| timed.command.selections().first().copied());
-    let named: BTreeSet<_> = first_selections.flat_map(|selection| numbers(selection, from)).collect();
+    let first_selections = others.filter_map(|timed| timed.command.selections().into_iter().next());
+    let named: BTreeSet<_> = first_selections.flat_map(|selection| numbers(&selection, from)).collect();
     let added = parsed.iter().flatten().filter(|timed| is_add_node(&timed.command)).count() as u32;
     let renumbering = Renumbering { from, to, added };
     let fitted = |timed: &Timed| {
         let (verb, separator) = division(&timed.command).filter(|_| from != to)?;
-        let sides: Vec<_> = timed.command.selections().into_iter().map(|side| numbers(side, from)).collect();
+        let sides: Vec<_> = timed.command.selections().iter().map(|side| numbers(side, from)).collect();
         if BTreeSet::from_iter(sides.iter().flatten()).len() != from as usize {
             return None;
         }
@@ -28,7 +27,7 @@ pub fn resized(commands: &[String], from: u32, to: u32) -> Vec<String> {
             _ => with_largest_resized(&sides, from, to),
         };
         for (side, written) in sides.iter_mut().zip(timed.command.selections()) {
-            side.extend(numbers(written, from + added).range(from + 1..).map(|node| renumbering.node(*node)));
+            side.extend(numbers(&written, from + added).range(from + 1..).map(|node| renumbering.node(*node)));
         }
         let lists = sides.iter().map(|side| (!side.is_empty()).then(|| node_list(side))).collect::<Option<Vec<_>>>()?;
         Some(format!("{} {verb} {}", timed.at, lists.join(separator)))
@@ -76,11 +75,11 @@ impl Renumbering {
             return None;
         }
         let is_gone = |node: u32| (self.to + 1..=self.from).contains(&node);
-        if matches!(timed.command.decode(), Operation::AddNode(Some(contact)) if is_gone(contact.number())) {
-            return Some(format!("{} {}", timed.at, ADD_NODE.0));
+        if matches!(&timed.command, Command::AddNode(Some(contact)) if is_gone(contact.number())) {
+            return Some(format!("{} add-node", timed.at));
         }
         let (mut text, mut rest) = (format!("{} ", timed.at), timed.text());
-        for selection in timed.command.selections().into_iter().filter(|one| matches!(one, Selection::Numbers(_))) {
+        for selection in timed.command.selections().iter().filter(|one| matches!(one, Selection::Numbers(_))) {
             let (before, after) = split_around(rest, selection)?;
             let nodes =
                 Vec::from_iter(numbers(selection, self.from + self.added).into_iter().map(|node| self.node(node)));
@@ -104,11 +103,11 @@ fn split_around<'a>(text: &'a str, selection: &Selection) -> Option<(&'a str, &'
 
 /// Returns the verb of a command that divides the cluster, and the separator between its sides.
 fn division(command: &Command) -> Option<(&'static str, &'static str)> {
-    let separator = |links: Links<'_>| if links.is_one_way { " > " } else { " | " };
-    match command.decode() {
-        Operation::Partition(_) => Some(("partition", " | ")),
-        Operation::Cut(links) => Some(("cut", separator(links))),
-        Operation::Restore(links) => Some(("heal", separator(links))),
+    let separator = |links: &Links| if links.is_one_way { " > " } else { " | " };
+    match command {
+        Command::Partition(_) => Some(("partition", " | ")),
+        Command::Cut(links) => Some(("cut", separator(links))),
+        Command::Restore(links) => Some(("heal", separator(links))),
         _ => None,
     }
 }

@@ -1,10 +1,8 @@
 //! Validates commands and applies them to a run.
 
 use super::control::Control;
-use super::dropping::DROP;
-use super::growth::{self, ADD_NODE, is_add_node};
-use super::operation::{Links, Operation};
-use super::{Command, LONGEST_ROLL, Own, Rolling, Selection, unknown};
+use super::growth::{self, is_add_node};
+use super::{Command, LONGEST_ROLL, Links, Own, Rolling, Selection, unknown, usage};
 use crate::dice::{Dice, Purpose};
 use crate::knob::Problem;
 use crate::observe::Observer;
@@ -15,43 +13,41 @@ use crate::sim::network::{self, Network};
 use crate::sim::{Simulation, machine};
 
 impl dyn Control + '_ {
-    pub(in crate::sim) fn apply_command(&mut self, operation: Operation<'_>) {
-        match operation {
-            Operation::Inject(selection, None) => {
+    pub(in crate::sim) fn apply_command(&mut self, command: &Command) {
+        match command {
+            Command::Inject(selection, None) => {
                 self.each_running(selection, &|run, node| run.order(node, Order::Inject))
             }
-            Operation::Inject(selection, Some(word)) => {
-                self.each_running(selection, &|run, node| run.write(node, word))
-            }
-            Operation::Remove(selection) => self.each_running(selection, &|run, node| run.order(node, Order::Remove)),
-            Operation::Kill(selection) => self.each_running(selection, &|run, node| run.kill(node)),
-            Operation::Restart(selection, empty) => {
-                let how = if empty { Start::Wiped } else { Start::Recovered };
+            Command::Inject(selection, Some(word)) => self.each_running(selection, &|run, node| run.write(node, word)),
+            Command::Remove(selection) => self.each_running(selection, &|run, node| run.order(node, Order::Remove)),
+            Command::Kill(selection) => self.each_running(selection, &|run, node| run.kill(node)),
+            Command::Restart(selection, empty) => {
+                let how = if *empty { Start::Wiped } else { Start::Recovered };
                 self.select(selection, &|up| !up).into_iter().for_each(|node| self.start(node, how));
             }
-            Operation::Own(own) => self.apply_own_command(own),
-            Operation::AddNode(contact) => self.add_node(contact),
-            Operation::Drop(target) => self.drop_in_flight(&target),
-            Operation::Rolling(rolling) => self.roll(rolling),
-            Operation::Set(knob, value) => self.set(knob, value),
-            Operation::Heal => self.network().heal(),
-            Operation::Partition(groups) => self.partition(groups),
-            Operation::Isolate(selection) => self.isolate(selection),
-            Operation::Cut(links) => self.change_links(links, Network::cut),
-            Operation::Restore(links) => self.change_links(links, Network::restore),
-            Operation::BlockUdp(links) => self.block_udp(links),
-            Operation::Delay(from, to, latency) => {
+            Command::Own(own) => self.apply_own_command(own),
+            Command::AddNode(contact) => self.add_node(*contact),
+            Command::Drop(target) => self.drop_in_flight(target),
+            Command::Rolling(rolling) => self.roll(rolling),
+            Command::Set(knob, value) => self.set(knob, value),
+            Command::Heal => self.network().heal(),
+            Command::Partition(groups) => self.partition(groups),
+            Command::Isolate(selection) => self.isolate(selection),
+            Command::Cut(links) => self.change_links(links, Network::cut),
+            Command::Restore(links) => self.change_links(links, Network::restore),
+            Command::BlockUdp(links) => self.block_udp(links),
+            Command::Delay(from, to, latency) => {
                 let [from, to] = [from, to].map(|selection| self.select(selection, &|_| true));
-                self.network().reroute(from, to, latency);
+                self.network().reroute(from, to, *latency);
             }
-            Operation::Freeze(selection)
-            | Operation::Thaw(selection)
-            | Operation::Slow(selection, _)
-            | Operation::Clock(selection, _)
-            | Operation::Drift(selection, _) => {
-                self.each_running(selection, &|run, node| run.apply_to_machine(node, operation))
+            Command::Freeze(selection)
+            | Command::Thaw(selection)
+            | Command::Slow(selection, _)
+            | Command::Clock(selection, _)
+            | Command::Drift(selection, _) => {
+                self.each_running(selection, &|run, node| run.apply_to_machine(node, command))
             }
-            Operation::Corrupt(selection) => self.corrupt_next(self.select(selection, &|up| up)),
+            Command::Corrupt(selection) => self.corrupt_next(self.select(selection, &|up| up)),
         }
     }
 
@@ -108,16 +104,16 @@ impl dyn Control + '_ {
     }
 
     /// Calls `change` with the senders and receivers of each direction.
-    fn change_links(&mut self, links: Links<'_>, change: fn(&mut Network, Vec<NodeId>, Vec<NodeId>)) {
-        let [from, to] = [links.from, links.to].map(|selection| self.select(selection, &|_| true));
+    fn change_links(&mut self, links: &Links, change: fn(&mut Network, Vec<NodeId>, Vec<NodeId>)) {
+        let [from, to] = [&links.from, &links.to].map(|selection| self.select(selection, &|_| true));
         change(self.network(), from.clone(), to.clone());
         if !links.is_one_way {
             change(self.network(), to, from);
         }
     }
 
-    fn block_udp(&mut self, links: Links<'_>) {
-        let [from, to] = [links.from, links.to].map(|selection| self.select(selection, &|_| true));
+    fn block_udp(&mut self, links: &Links) {
+        let [from, to] = [&links.from, &links.to].map(|selection| self.select(selection, &|_| true));
         if !links.is_one_way {
             self.network().block_udp(to.clone(), from.clone());
         }
@@ -180,17 +176,16 @@ struct Vocabulary<'a> {
 }
 
 fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Command) -> Result<(), Problem> {
-    let operation = command.decode();
     // For `add-node 7`, report the correct usage rather than that node 7 does not exist.
-    if let Operation::Own(own) = operation
-        && own.deed == ADD_NODE.0
+    if let Command::Own(own) = command
+        && own.deed == "add-node"
     {
         check_own(protocol, own)?;
     }
     let zones = settings.int("zones");
     command.selections().into_iter().try_for_each(|selection| selection.check(settings.nodes, zones))?;
-    match operation {
-        Operation::Set(name, value) => {
+    match command {
+        Command::Set(name, value) => {
             let knob = settings.knob(name)?;
             if !knob.live {
                 let message =
@@ -201,19 +196,19 @@ fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Comma
             turned.set(name, value)?;
             check_clock(&turned)
         }
-        Operation::Inject(_, Some(_)) => (protocol.check)(Order::Tell(Update::default())),
-        Operation::AddNode(_) => growth::check_support(protocol.can_add_nodes, settings),
-        Operation::Remove(_) => (protocol.check)(Order::Remove),
-        Operation::Cut(links) if !links.is_one_way => links.check(),
-        Operation::Restore(links) => links.check(),
-        Operation::Drop(target) => target.check(protocol.messages),
-        Operation::Own(own) => check_own(protocol, own),
-        Operation::Delay(..) | Operation::Slow(..) if Clock::new(settings).period().is_some() => {
+        Command::Inject(_, Some(_)) => (protocol.check)(Order::Tell(Update::default())),
+        Command::AddNode(_) => growth::check_support(protocol.can_add_nodes, settings),
+        Command::Remove(_) => (protocol.check)(Order::Remove),
+        Command::Cut(links) if !links.is_one_way => links.check(),
+        Command::Restore(links) => links.check(),
+        Command::Drop(target) => target.check(protocol.messages),
+        Command::Own(own) => check_own(protocol, own),
+        Command::Delay(..) | Command::Slow(..) if Clock::new(settings).period().is_some() => {
             Err(round_clock_error("command"))
         }
-        Operation::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
-        Operation::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
-        Operation::Rolling(Rolling { gap, down, .. }) if *gap.max(down) > LONGEST_ROLL => {
+        Command::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
+        Command::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
+        Command::Rolling(Rolling { gap, down, .. }) if *gap.max(down) > LONGEST_ROLL => {
             let message = format!("Rolling restart delays must be at most {LONGEST_ROLL}, not {}.", gap.max(down));
             Err(Problem::new("command", message))
         }
@@ -255,7 +250,8 @@ fn check_own(protocol: &Vocabulary<'_>, own: &Own) -> Result<(), Problem> {
                 Err(Problem::new("command", usage))
             };
         }
-        if let Some((name, usage, _)) = [DROP, ADD_NODE].into_iter().find(|(name, ..)| *name == own.deed) {
+        if let Some(usage) = usage(&own.deed) {
+            let name = &own.deed;
             return Err(Problem::new("command", format!("Invalid arguments for “{name}”. Usage: “{usage}”.")));
         }
         return Err(unknown(&own.deed, &deeds.iter().map(|deed| deed.name).collect::<Vec<_>>()));

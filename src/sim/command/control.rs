@@ -3,8 +3,8 @@
 //! Only these are compiled once per protocol. [`apply_command`](super::apply_command) calls them through a trait
 //! object.
 
+use super::Command;
 use super::dropping::Target;
-use super::operation::Operation;
 use crate::observe::event::Process;
 use crate::observe::{Observer, Occasion};
 use crate::protocol::{Deed, Knowledge, NodeId, Order, Protocol, Start};
@@ -35,10 +35,10 @@ pub(in crate::sim) trait Control {
     /// Makes a running node write the value `word`.
     fn write(&mut self, node: NodeId, word: &Rc<str>);
     /// Applies a command to a node's machine: pause, resume, processing time, clock offset or clock drift.
-    fn apply_to_machine(&mut self, node: NodeId, operation: Operation<'_>);
+    fn apply_to_machine(&mut self, node: NodeId, command: &Command);
     /// Flips a bit in the next update that each of these nodes sends.
     fn corrupt_next(&mut self, nodes: Vec<NodeId>);
-    fn drop_in_flight(&mut self, target: &Target<'_>);
+    fn drop_in_flight(&mut self, target: &Target);
     fn set(&mut self, knob: &str, value: &str);
 }
 
@@ -97,27 +97,27 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         self.instruct(node, Instruction::Write(word.clone()));
     }
 
-    fn apply_to_machine(&mut self, node: NodeId, operation: Operation<'_>) {
-        match operation {
-            Operation::Drift(..) => self.copy_outcomes(node),
-            Operation::Thaw(_) if self.held.contains_key(&node) => {
+    fn apply_to_machine(&mut self, node: NodeId, command: &Command) {
+        match command {
+            Command::Drift(..) => self.copy_outcomes(node),
+            Command::Thaw(_) if self.held.contains_key(&node) => {
                 self.schedule_rare_event(self.now, RareEvent::Resume(node))
             }
             _ => {}
         }
         let now = self.now;
         let machines = self.machines();
-        match operation {
-            Operation::Freeze(_) => machines.freeze(node),
-            Operation::Thaw(_) => machines.thaw(node),
-            Operation::Slow(_, handling) => machines.slow(node, handling),
-            Operation::Clock(_, offset) => machines.set_clock(node, offset.micros(), now),
-            Operation::Drift(_, drift) => machines.set_drift(node, drift.millionths(), now),
+        match command {
+            Command::Freeze(_) => machines.freeze(node),
+            Command::Thaw(_) => machines.thaw(node),
+            Command::Slow(_, handling) => machines.slow(node, *handling),
+            Command::Clock(_, offset) => machines.set_clock(node, offset.micros(), now),
+            Command::Drift(_, drift) => machines.set_drift(node, drift.millionths(), now),
             _ => {}
         }
-        match operation {
-            Operation::Freeze(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Pause)),
-            Operation::Thaw(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Resume)),
+        match command {
+            Command::Freeze(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Pause)),
+            Command::Thaw(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Resume)),
             _ => {}
         }
         self.schedule_next_item(node);
@@ -127,7 +127,7 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         self.corrupting = nodes;
     }
 
-    fn drop_in_flight(&mut self, target: &Target<'_>) {
+    fn drop_in_flight(&mut self, target: &Target) {
         self.drop_in_flight(target);
     }
 

@@ -11,8 +11,7 @@
 //!
 //! A message is identified by its arrival time, because the event queue knows that whichever observer is in use.
 
-use super::operation::{Links, Operation};
-use super::{Command, Own, Selection};
+use super::Selection;
 use crate::knob::{Problem, parse_duration};
 use crate::observe::Observer;
 use crate::observe::event::Delivery;
@@ -20,21 +19,18 @@ use crate::protocol::{MessageKind, NodeId, Protocol};
 use crate::sim::{Gate, QueuedEvent, Simulation};
 use crate::time::Instant;
 
-/// The command's name, usage and description.
-pub(crate) const DROP: (&str, &str, &str) = (
-    "drop",
-    "drop NODE > NODE [MESSAGE] [TIME]",
-    "Drops one message in flight: the next to arrive, or the one with this name and arrival time.",
-);
-
 const SENT_BY_COMMAND: &str = "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
 
 /// Identifies the message that a `drop` command applies to.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Target<'a> {
+#[derive(Clone, Debug, PartialEq)]
+pub struct Target {
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
-    pub name: Option<&'a str>,
+    /// The kind of message, or `None` for any.
+    pub name: Option<String>,
+    /// The arrival time, or `None` for the next message to arrive.
     due: Option<Instant>,
 }
 
@@ -66,33 +62,26 @@ impl RoundDrops {
     }
 }
 
-/// Parses the arguments of `drop`.
-pub(super) fn parse(text: &str) -> Option<Command> {
-    let (from, rest) = text.split_once('>')?;
-    let mut words = rest.split_whitespace();
-    let (nodes, to) = (Selection::parse(from.trim())?, Selection::parse(words.next()?)?);
-    let words = words.map(String::from).collect();
-    let command = Command::Own(Own { deed: DROP.0.into(), nodes, others: Some((">", to)), words });
-    matches!(command.decode(), Operation::Drop(_)).then_some(command)
-}
-
-impl<'a> Target<'a> {
-    /// Parses the optional message name and arrival time in `words`. Returns `None` if they are malformed, or if either
-    /// end of `link` is not a single node.
-    pub(super) fn new(link: Links<'_>, words: &'a [String]) -> Option<Self> {
+impl Target {
+    /// Parses the arguments of `drop`. Returns `None` if they are malformed, or if either end is not a single node.
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        let node = |text| Selection::parse(text)?.single();
+        let (from, rest) = text.split_once('>')?;
+        let words = Vec::from_iter(rest.split_whitespace());
+        let (to, words) = words.split_first()?;
         let due = words.last().and_then(|word| parse_duration(word)).map(|time| Instant::from_micros(time.micros()));
         let name = match &words[..words.len() - usize::from(due.is_some())] {
             [] => None,
-            [name] => Some(name.as_str()),
+            [name] => Some(name.to_string()),
             _ => return None,
         };
-        Some(Self { from: single(link.from)?, to: single(link.to)?, name, due })
+        Some(Self { from: node(from.trim())?, to: node(to)?, name, due })
     }
 
     /// Returns an error if the protocol has no message kind with the given name.
-    pub fn check(&self, kinds: &[MessageKind<'_>]) -> Result<(), Problem> {
+    pub(super) fn check(&self, kinds: &[MessageKind<'_>]) -> Result<(), Problem> {
         let names: Vec<_> = kinds.iter().map(|kind| kind.name).collect();
-        let Some(name) = self.name.filter(|name| !names.contains(name)) else { return Ok(()) };
+        let Some(name) = self.name.as_deref().filter(|name| !names.contains(name)) else { return Ok(()) };
         Err(Problem::new("command", format!("This protocol has no message “{name}”; it has {}.", names.join(", "))))
     }
 
@@ -107,14 +96,6 @@ impl<'a> Target<'a> {
     }
 }
 
-pub(super) fn single(selection: &Selection) -> Option<NodeId> {
-    let Selection::Numbers(ranges) = selection else { return None };
-    match ranges[..] {
-        [(first, last)] if first == last => Some(NodeId::new(first)),
-        _ => None,
-    }
-}
-
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns when the next round begins, or `None` if the clock is not round-based.
     fn next_round_at(&self) -> Option<Instant> {
@@ -123,13 +104,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns whether a drop may match a message. Under a round clock, that message has yet to be sent.
-    pub(crate) fn may_drop(&self, target: &Target<'_>) -> bool {
+    pub(crate) fn may_drop(&self, target: &Target) -> bool {
         self.next_round_at().is_some() || self.find_in_flight(target).is_some()
     }
 
     /// Returns an error if the drop would match no message. Under a round-based clock, this simulates the next round on
     /// a clone of the run.
-    pub(in crate::sim) fn check_drop(&self, target: &Target<'_>) -> Result<(), Problem>
+    pub(in crate::sim) fn check_drop(&self, target: &Target) -> Result<(), Problem>
     where
         Self: Clone,
     {
@@ -152,7 +133,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns the arrival time and the slot of the first message to arrive that matches `target`.
     #[inline(never)]
-    fn find_in_flight(&self, target: &Target<'_>) -> Option<(Instant, u32)> {
+    fn find_in_flight(&self, target: &Target) -> Option<(Instant, u32)> {
         let kinds = self.protocol.messages();
         let mut first: Option<(Instant, u32)> = None;
         self.queue.each(&mut |due, queued| {
@@ -161,7 +142,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             let is_named = |name| kinds[usize::from(self.protocol.wire(&in_flight.message).kind)].name == name;
             if (in_flight.from, in_flight.to, in_flight.gate == Gate::Dropped) == (target.from, target.to, false)
                 && target.due.is_none_or(|wanted| wanted == due)
-                && target.name.is_none_or(is_named)
+                && target.name.as_deref().is_none_or(is_named)
                 && first.is_none_or(|(earliest, _)| due < earliest)
             {
                 first = Some((due, slot));
@@ -173,9 +154,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Marks the matching message as dropped, so that it is not delivered when due. Does nothing if no message matches,
     /// which can happen when a scenario runs with another seed.
     #[cold]
-    pub(super) fn drop_in_flight(&mut self, target: &Target<'_>) {
+    pub(super) fn drop_in_flight(&mut self, target: &Target) {
         if let Some(round) = self.next_round_at() {
-            let kind = self.protocol.messages().iter().position(|kind| Some(kind.name) == target.name);
+            let kind = self.protocol.messages().iter().position(|kind| Some(kind.name) == target.name.as_deref());
             let drop = RoundDrop { from: target.from, to: target.to, kind, due: target.due.unwrap_or(round) };
             return self.network.round_drops.0.push(drop);
         }

@@ -8,9 +8,7 @@
 //! Every per-node table grows when the command runs. Nothing is reserved in advance, so planning the command cannot
 //! affect earlier events.
 
-use super::dropping::single;
-use super::operation::Operation;
-use super::{Command, Own, Selection, Timed};
+use super::{Command, Selection, Timed};
 use crate::knob::Problem;
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Protocol, Start};
@@ -18,24 +16,17 @@ use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE, Settings};
 use crate::sim::{Host, Simulation, check};
 use std::rc::Rc;
 
-/// The command's name, usage and description.
-pub(crate) const ADD_NODE: (&str, &str, &str) = (
-    "add-node",
-    "add-node [via NODE]",
-    "Adds a new, empty node with the next number. It joins through the given node, or else the first running one.",
-);
-
 /// Parses the arguments of `add-node`.
 pub(super) fn parse(text: &str) -> Option<Command> {
-    let nodes = match text {
-        "" => Selection::All,
-        _ => Selection::parse(text.strip_prefix("via ")?).filter(|contact| single(contact).is_some())?,
+    let contact = match text {
+        "" => None,
+        _ => Some(Selection::parse(text.strip_prefix("via ")?)?.single()?),
     };
-    Some(Command::Own(Own { deed: ADD_NODE.0.into(), nodes, others: Some(("+", Selection::All)), words: Vec::new() }))
+    Some(Command::AddNode(contact))
 }
 
 pub(crate) fn is_add_node(command: &Command) -> bool {
-    matches!(command.decode(), Operation::AddNode(_))
+    matches!(command, Command::AddNode(_))
 }
 
 pub(super) fn refusal(reason: &str) -> Problem {
@@ -99,7 +90,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns an error if `command` is an `add-node` that cannot run now. Accepts all other commands.
     pub(crate) fn check_growth(&self, command: &Command) -> Result<(), Problem> {
-        let Operation::AddNode(contact) = command.decode() else { return Ok(()) };
+        let Command::AddNode(contact) = *command else { return Ok(()) };
         if cfg!(target_arch = "wasm32") && self.settings.nodes >= MAX_NODES_ON_PAGE {
             return Err(refusal(&format!("the page supports up to {MAX_NODES_ON_PAGE} nodes")));
         }

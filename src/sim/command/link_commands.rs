@@ -1,14 +1,14 @@
-//! The commands that cut and restore single links.
+//! The commands that block and restore single links.
 //!
 //! ```text
 //! cut 1 | 3        blocks both directions
 //! heal 1 | 3       restores both directions, and leaves other links as they are
 //! heal 1 > 3       restores one direction
+//! block-udp 1 | 3  drops datagrams in both directions, and lets TCP through
+//! block-udp 3      does the same between node 3 and all others
 //! ```
 
-use super::dropping::single;
-use super::operation::{Links, Operation};
-use super::{Command, Own, Selection, Timed};
+use super::{Command, Selection, Timed};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::sim::network::Network;
@@ -16,12 +16,15 @@ use crate::sim::network::Network;
 /// The maximum number of links to check. A command that names more is accepted even if it changes none.
 const MAX_CHECKED_LINKS: usize = 100_000;
 
-/// Parses the arguments of the command `name`, which is `cut` or `heal`.
-pub(super) fn parse(name: &str, text: &str) -> Option<Command> {
-    let separator = if text.contains('>') { ">" } else { "|" };
-    let (from, to) = text.split_once(separator)?;
-    let (nodes, to) = (Selection::parse(from.trim())?, Selection::parse(to.trim())?);
-    Some(Command::Own(Own { deed: name.into(), nodes, others: Some((separator, to)), words: Vec::new() }))
+/// The links between two groups of nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Links {
+    /// The senders.
+    pub from: Selection,
+    /// The receivers.
+    pub to: Selection,
+    /// Whether only the direction from `from` to `to` is meant.
+    pub is_one_way: bool,
 }
 
 /// Returns whether any link may still be blocked after `commands`. A cut counts as undone only by a full `heal`, or by
@@ -30,23 +33,34 @@ pub(crate) fn leaves_links_blocked(commands: &[Timed]) -> bool {
     let mut healed = Vec::new();
     let mut latest_first = commands.iter().rev().take_while(|timed| timed.command != Command::Heal);
     latest_first.any(|Timed { command, .. }| {
-        let operation = command.decode();
-        let (Operation::Cut(links) | Operation::Restore(links)) = operation else {
-            return matches!(operation, Operation::Partition(_) | Operation::Isolate(_));
+        let (Command::Cut(links) | Command::Restore(links)) = command else {
+            return matches!(command, Command::Partition(_) | Command::Isolate(_));
         };
         let Links { from, to, is_one_way } = links;
-        let links = if is_one_way { vec![(from, to)] } else { vec![(from, to), (to, from)] };
-        if matches!(operation, Operation::Restore(_)) {
+        let links = if *is_one_way { vec![(from, to)] } else { vec![(from, to), (to, from)] };
+        if matches!(command, Command::Restore(_)) {
             healed.extend_from_slice(&links);
         }
         links.iter().any(|link| !healed.contains(link))
     })
 }
 
-impl Links<'_> {
+impl Links {
+    /// Parses `NODES > NODES` or `NODES | NODES`.
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        let is_one_way = text.contains('>');
+        let (from, to) = text.split_once(if is_one_way { '>' } else { '|' })?;
+        Some(Self { from: Selection::parse(from.trim())?, to: Selection::parse(to.trim())?, is_one_way })
+    }
+
+    /// Returns all links to and from `nodes`.
+    pub(super) fn around(nodes: Selection) -> Self {
+        Self { from: nodes, to: Selection::All, is_one_way: false }
+    }
+
     /// Returns an error if the link leads from a node to itself.
-    pub(super) fn check(self) -> Result<(), Problem> {
-        match [self.from, self.to].map(single) {
+    pub(super) fn check(&self) -> Result<(), Problem> {
+        match [self.from.single(), self.to.single()] {
             [Some(from), Some(to)] if from == to => {
                 Err(Problem::new("command", format!("A link needs two different nodes, but both ends are node {to}.")))
             }
@@ -57,14 +71,14 @@ impl Links<'_> {
 
 impl Network {
     /// Returns an error if a `cut` or `heal` would change none of its links. Checks only links given by node numbers.
-    pub(in crate::sim) fn check_links(&self, operation: Operation<'_>) -> Result<(), Problem> {
-        let (named, is_cut) = match operation {
+    pub(in crate::sim) fn check_links(&self, command: &Command) -> Result<(), Problem> {
+        let (named, is_cut) = match command {
             // A one-way cut is accepted even if it changes nothing.
-            Operation::Cut(links) if !links.is_one_way => (links, true),
-            Operation::Restore(links) => (links, false),
+            Command::Cut(links) if !links.is_one_way => (links, true),
+            Command::Restore(links) => (links, false),
             _ => return Ok(()),
         };
-        let (Selection::Numbers(from), Selection::Numbers(to)) = (named.from, named.to) else { return Ok(()) };
+        let (Selection::Numbers(from), Selection::Numbers(to)) = (&named.from, &named.to) else { return Ok(()) };
         let [from, to] =
             [from, to].map(|ranges| ranges.iter().flat_map(|(first, last)| *first..=*last).map(NodeId::new));
         let directions = if named.is_one_way { 1 } else { 2 };

@@ -17,22 +17,20 @@
 pub(crate) mod aliases;
 pub(crate) mod ambiguity;
 pub(super) mod apply_command;
-mod blocked_udp;
 pub(super) mod control;
 pub(crate) mod dropping;
 pub(crate) mod growth;
 pub(crate) mod link_commands;
-pub(crate) mod operation;
 mod selection;
 
 use crate::knob::{Latency, Problem, edits, nearest, parse_duration, parse_latency};
+use crate::names::NodeId;
 use crate::time::{Duration, Instant};
-use blocked_udp::BLOCK_UDP;
-use dropping::DROP;
-use growth::ADD_NODE;
 use std::fmt;
 use std::rc::Rc;
 
+pub use dropping::Target;
+pub use link_commands::Links;
 pub use selection::Selection;
 
 /// A command with the time at which it runs.
@@ -58,14 +56,22 @@ pub enum Command {
     Kill(Selection),
     /// Restarts the nodes that are down. If the flag is `true`, they lose the data on their disks.
     Restart(Selection, bool),
-    /// A protocol-specific command. Newer built-in commands, such as `drop`, are also stored in this form.
+    /// A protocol-specific command.
     Own(Own),
     /// Changes a setting, given its name and its new value.
     Set(String, String),
     /// Blocks all traffic between the groups.
     Partition(Vec<Selection>),
-    /// Blocks traffic from the first group to the second. The reverse direction is not affected.
-    Cut(Selection, Selection),
+    /// Blocks links: `cut 1 > 3` or `cut 1 | 3`.
+    Cut(Links),
+    /// Restores links, and leaves the others as they are: `heal 1 > 3` or `heal 1 | 3`.
+    Restore(Links),
+    /// Blocks datagrams on these links, and lets TCP through.
+    BlockUdp(Links),
+    /// Drops one message in flight.
+    Drop(Target),
+    /// Adds a node, which joins through this contact if one is named.
+    AddNode(Option<NodeId>),
     /// Blocks traffic between these nodes and all others, in both directions.
     Isolate(Selection),
     /// Sets the latency from the first group to the second.
@@ -170,7 +176,7 @@ fn signed(text: &str) -> Option<(bool, &str)> {
 }
 
 /// The name, usage and description of built-in commands, for menus and error messages.
-pub const COMMANDS: [(&str, &str, &str); 18] = [
+pub const COMMANDS: &[(&str, &str, &str)] = &[
     (
         "inject",
         "inject NODES [WORD]",
@@ -210,12 +216,27 @@ pub const COMMANDS: [(&str, &str, &str); 18] = [
         "rolling NODES BATCH GAP DOWN [empty]",
         "Restarts the nodes in groups of BATCH, one group every GAP. Each node stays down for the time DOWN.",
     ),
+    (
+        "drop",
+        "drop NODE > NODE [MESSAGE] [TIME]",
+        "Drops one message in flight: the next to arrive, or the one with this name and arrival time.",
+    ),
+    (
+        "block-udp",
+        "block-udp NODES [| NODES]",
+        "Blocks UDP to and from the nodes, or only between two groups. Use > instead of | for one direction. TCP still \
+         works.",
+    ),
+    (
+        "add-node",
+        "add-node [via NODE]",
+        "Adds a new, empty node with the next number. It joins through the given node, or else the first running one.",
+    ),
 ];
 
-/// Returns the name, usage and description of every built-in command. Newer commands are appended here, because the
-/// length of the public [`COMMANDS`] cannot change.
-pub(crate) fn all() -> impl Iterator<Item = &'static (&'static str, &'static str, &'static str)> {
-    COMMANDS.iter().chain([&DROP, &BLOCK_UDP, &ADD_NODE])
+/// Returns the usage of the built-in command `name`.
+fn usage(name: &str) -> Option<&'static str> {
+    COMMANDS.iter().find(|(known, ..)| *known == name).map(|(_, usage, _)| *usage)
 }
 
 /// Characters that a written value cannot contain, because they are syntax in a scenario.
@@ -286,11 +307,10 @@ impl Command {
             "partition" if rest.contains('|') => {
                 rest.split('|').map(|group| Selection::parse(group.trim())).collect::<Option<_>>().map(Self::Partition)
             }
-            "cut" if !rest.contains('>') => link_commands::parse(name, rest),
-            "cut" => arrow(rest).map(|(from, to)| Self::Cut(from, to)),
+            "cut" => Links::parse(rest).map(Self::Cut),
             "isolate" => nodes().map(Self::Isolate),
             "heal" if rest.is_empty() => Some(Self::Heal),
-            "heal" => link_commands::parse(name, rest),
+            "heal" => Links::parse(rest).map(Self::Restore),
             "delay" => {
                 let (link, latency) = rest.rsplit_once(char::is_whitespace)?;
                 let (from, to) = arrow(link)?;
@@ -300,13 +320,15 @@ impl Command {
             "thaw" => nodes().map(Self::Thaw),
             "corrupt" => nodes().map(Self::Corrupt),
             "rolling" => Rolling::parse(rest).map(Self::Rolling),
-            "drop" if rest.contains('>') => dropping::parse(rest),
-            "block-udp" => blocked_udp::parse(rest),
+            "drop" if rest.contains('>') => Target::parse(rest).map(Self::Drop),
+            "block-udp" => Links::parse(rest).or_else(|| nodes().map(Links::around)).map(Self::BlockUdp),
             "add-node" if let Some(command) = growth::parse(rest) => Some(command),
             // `NAME on` and `NAME off` are short for `set`, as in `anti-entropy on`.
             _ if matches!(rest, "on" | "off") => Some(Self::Set(name.into(), rest.into())),
             "slow" | "clock" | "drift" => Self::read_amount(name, rest),
-            _ if COMMANDS.iter().any(|(known, ..)| *known == name) => None,
+            // A protocol may have commands of its own with these two names.
+            "drop" | "add-node" => Own::parse(name, rest).map(Self::Own),
+            _ if usage(name).is_some() => None,
             _ => Own::parse(name, rest).map(Self::Own),
         }
     }
@@ -336,7 +358,7 @@ impl Command {
     }
 
     /// Returns every selection of nodes in the command.
-    pub fn selections(&self) -> Vec<&Selection> {
+    pub fn selections(&self) -> Vec<Selection> {
         match self {
             Self::Inject(nodes, _)
             | Self::Remove(nodes)
@@ -348,15 +370,24 @@ impl Command {
             | Self::Slow(nodes, _)
             | Self::Clock(nodes, _)
             | Self::Drift(nodes, _)
-            | Self::Corrupt(nodes) => vec![nodes],
-            Self::Rolling(rolling) => vec![&rolling.nodes],
-            Self::Own(Own { nodes, others, .. }) => {
-                [nodes].into_iter().chain(others.as_ref().map(|(_, others)| others)).collect()
-            }
-            Self::Partition(groups) => groups.iter().collect(),
-            Self::Cut(from, to) | Self::Delay(from, to, _) => vec![from, to],
-            Self::Set(..) | Self::Heal => Vec::new(),
+            | Self::Corrupt(nodes)
+            | Self::Rolling(Rolling { nodes, .. })
+            | Self::Own(Own { nodes, others: None, .. }) => vec![nodes.clone()],
+            Self::Cut(Links { from, to, .. })
+            | Self::Restore(Links { from, to, .. })
+            | Self::BlockUdp(Links { from, to, .. })
+            | Self::Delay(from, to, _)
+            | Self::Own(Own { nodes: from, others: Some((_, to)), .. }) => vec![from.clone(), to.clone()],
+            Self::Partition(groups) => groups.clone(),
+            Self::Drop(target) => vec![target.from.into(), target.to.into()],
+            Self::AddNode(Some(contact)) => vec![(*contact).into()],
+            Self::AddNode(None) | Self::Set(..) | Self::Heal => Vec::new(),
         }
+    }
+
+    /// Returns whether the protocol defines what this command does, and may reply to it.
+    pub(crate) fn is_defined_by_protocol(&self) -> bool {
+        matches!(self, Self::Own(_) | Self::AddNode(_))
     }
 }
 
@@ -417,8 +448,8 @@ fn reserved_character(text: &str) -> Problem {
 fn misused(name: &str, text: &str) -> Problem {
     // Treat a name one edit away from a built-in command as a typo. Skip three-letter commands, because a store's `put`
     // and `get` are one letter away from `cut` and `set`.
-    let is_misspelled = all().any(|(known, ..)| known.len() > 3 && edits(name, known) == 1);
-    let message = match all().find(|(known, ..)| *known == name) {
+    let is_misspelled = COMMANDS.iter().any(|(known, ..)| known.len() > 3 && edits(name, known) == 1);
+    let message = match COMMANDS.iter().find(|(known, ..)| *known == name) {
         Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => return reserved_character(text),
         _ if name != "rolling" && !is_misspelled && counts_from_zero(name, text) => {
             format!("Invalid command “{text}”: nodes and zones are numbered from 1, as in “kill 1”.")
@@ -441,7 +472,7 @@ fn counts_from_zero(name: &str, text: &str) -> bool {
 
 /// Returns the error for an unknown command `name`, with a list of valid names. `own` holds the protocol's commands.
 pub fn unknown(name: &str, own: &[&str]) -> Problem {
-    let names: Vec<_> = all().map(|(known, ..)| *known).chain(own.iter().copied()).collect();
+    let names: Vec<_> = COMMANDS.iter().map(|(known, ..)| *known).chain(own.iter().copied()).collect();
     let hint = nearest(name, names.iter().copied().chain(aliases::ALIASES.map(|(alias, _)| alias)))
         .map(|near| format!(" Did you mean “{near}”?"))
         .unwrap_or_default();

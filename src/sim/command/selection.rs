@@ -20,7 +20,22 @@ pub enum Selection {
     Numbers(Vec<(u32, u32)>),
 }
 
+impl From<NodeId> for Selection {
+    fn from(node: NodeId) -> Self {
+        Self::Numbers(vec![(node.number(), node.number())])
+    }
+}
+
 impl Selection {
+    /// Returns the node, if the selection names exactly one by its number.
+    pub(super) fn single(&self) -> Option<NodeId> {
+        let Self::Numbers(ranges) = self else { return None };
+        match ranges[..] {
+            [(first, last)] if first == last => Some(NodeId::new(first)),
+            _ => None,
+        }
+    }
+
     /// Parses a selection such as `1-3,9`, `zone 2`, `30%`, `random` or `all`.
     pub fn parse(text: &str) -> Option<Self> {
         match text {

@@ -19,7 +19,6 @@ use crate::observe::Observer;
 use crate::protocol::{CommandId, Protocol};
 use crate::sim::Simulation;
 use crate::sim::command::Command;
-use crate::sim::command::operation::Operation;
 use crate::sim::inspect::monitor::{Activity, Monitor};
 use std::rc::Rc;
 
@@ -142,7 +141,7 @@ impl Timeline {
         }
         let is_request = self.request.is_some() && questions[0].id == world.acted() as i32 - 1;
         let latest = world.commands()[..world.acted()].last();
-        let has_replies = !is_request && latest.is_some_and(|latest| matches!(latest.command, Command::Own(_)));
+        let has_replies = !is_request && latest.is_some_and(|latest| latest.command.is_defined_by_protocol());
         let replies = if has_replies { self.replies.clone() } else { Vec::new() };
         let (leaders, followers) = if self.has_elections { failover::roles(world) } else { Default::default() };
         let report = Questions {
@@ -220,7 +219,7 @@ impl Timeline {
         self.stuck_update = stuck_update;
         self.sent_before = world.tally().sent;
         self.replies.clear();
-        if matches!(command.decode(), Operation::Heal | Operation::Restore(_)) {
+        if matches!(command, Command::Heal | Command::Restore(_)) {
             self.healed_sides = self.sides.column().into();
         }
     }

@@ -17,7 +17,7 @@ use crate::report::{
     CommandPhase, Direction, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave, ReplyKind, StopRule,
 };
 use crate::sim::Simulation;
-use crate::sim::command::dropping::Target;
+use crate::sim::command::Target;
 use crate::sim::command::{Selection, Timed};
 use crate::sim::inspect::exchanges::ExchangeSteps;
 use crate::time::{Duration, Instant};
@@ -79,7 +79,7 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.forwarded_command(intent)
     }
 
-    fn may_drop(&self, target: &Target<'_>) -> bool {
+    fn may_drop(&self, target: &Target) -> bool {
         self.may_drop(target)
     }
 

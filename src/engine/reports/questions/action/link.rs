@@ -6,12 +6,12 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::NodeId;
 use crate::report::Detector;
-use crate::sim::command::operation::{Links, Operation};
+use crate::sim::command::{Command, Links};
 
 impl QuestionLink {
-    /// Returns the link that `operation` has just cut or restored, if it names exactly one.
-    pub(super) fn of(world: &dyn World, operation: Operation<'_>) -> Option<Self> {
-        let (Operation::Cut(links) | Operation::Restore(links)) = operation else { return None };
+    /// Returns the link that `command` has just cut or restored, if it names exactly one.
+    pub(super) fn of(world: &dyn World, command: &Command) -> Option<Self> {
+        let (Command::Cut(links) | Command::Restore(links)) = command else { return None };
         let Links { from, to, is_one_way } = links;
         let (from, to) = (world.selected(from, false), world.selected(to, false));
         let (&[a], &[b]) = (&from[..], &to[..]) else { return None };
@@ -20,7 +20,7 @@ impl QuestionLink {
         let rounds = || world.nodes().filter(is_probed).count() as f64 / 2.0;
         let has_probes = world.detector() == Some(Detector::Suspicion);
         let probe_period = has_probes.then(|| rounds() * world.interval().micros() as f64);
-        (a != b).then(|| Self { ends: [a, b], is_one_way, unused: why_unused(world, a, b), probe_period })
+        (a != b).then(|| Self { ends: [a, b], is_one_way: *is_one_way, unused: why_unused(world, a, b), probe_period })
     }
 
     /// Returns whether `a` and `b` are the ends of this link, in either order.

@@ -14,7 +14,6 @@ use crate::engine::reports::{Truth, micros};
 use crate::lab::facts;
 use crate::protocol::{Belief, Needs, NodeId};
 use crate::report::Intent;
-use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Own, Selection};
 use crate::time::Instant;
 
@@ -55,16 +54,11 @@ impl Before {
             Topic::Held { writer, position: None } => Some(writer),
             _ => None,
         };
-        let operation = command.decode();
         let may_recover =
-            matches!(operation, Operation::Restart(..) | Operation::Thaw(_) | Operation::Heal | Operation::Restore(_));
+            matches!(command, Command::Restart(..) | Command::Thaw(_) | Command::Heal | Command::Restore(_));
         let may_disturb = matches!(
-            operation,
-            Operation::Kill(_)
-                | Operation::Freeze(_)
-                | Operation::Partition(_)
-                | Operation::Isolate(_)
-                | Operation::Cut(_)
+            command,
+            Command::Kill(_) | Command::Freeze(_) | Command::Partition(_) | Command::Isolate(_) | Command::Cut(_)
         );
         let is_extensible = reports.first().is_some_and(|latest| series::can_extend(latest, micros(world.now())));
         let is_spreading = |question: &ActionQuestion| {
@@ -105,8 +99,8 @@ pub(crate) fn opening(world: &dyn World) -> Option<Raised> {
 
 /// Returns the effect of the command that has just run. `has_reply` means that a node replied at once, refusing it.
 pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
-    let operation = world.commands()[world.acted() - 1].command.decode();
-    if let (Operation::Own(own), Some(index)) = (operation, (before.requests..world.request_count()).next_back()) {
+    let command = &world.commands()[world.acted() - 1].command;
+    if let (Command::Own(own), Some(index)) = (command, (before.requests..world.request_count()).next_back()) {
         let request = world.request(index);
         let write = Write::of_request(world, index);
         let question = |action, write| raised(world, action, vec![request.node], Topic::Write(write));
@@ -119,26 +113,26 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
         };
     }
     let waiting = before.waiting.filter(|index| world.truth(world.request(*index).node) != Truth::Paused);
-    let question = action(world, before, operation, has_reply).and_then(|(action, subjects)| {
+    let question = action(world, before, command, has_reply).and_then(|(action, subjects)| {
         let (subjects, series) = match before.extensible.as_ref().filter(|latest| latest.action == action) {
             Some(latest) => latest.extended(world, subjects),
             None => (subjects, Series::default()),
         };
         let topic = match waiting.filter(|_| matches!(action, Action::Heal | Action::Resume)) {
             Some(index) => Topic::Write(backlog::with_request(world, index, &subjects)),
-            None => topic(world, before, operation, action, &subjects)?,
+            None => topic(world, before, command, action, &subjects)?,
         };
-        let earliest_end = match operation {
-            Operation::Rolling(rolling) => {
+        let earliest_end = match command {
+            Command::Rolling(rolling) => {
                 let batches = subjects.len().div_ceil(rolling.batch as usize) as u64;
                 world.now() + rolling.gap * (batches - 1) + rolling.down
             }
             _ if action == Action::Cut && topic == Topic::Members => Instant::NEVER,
             _ => Instant::ZERO,
         };
-        let link = QuestionLink::of(world, operation);
-        let newcomer = match operation {
-            Operation::AddNode(_) => Newcomer::new(world, subjects[0]),
+        let link = QuestionLink::of(world, command);
+        let newcomer = match command {
+            Command::AddNode(_) => Newcomer::new(world, subjects[0]),
             _ => None,
         };
         let interrupts = before.was_spreading && matches!(topic, Topic::Dead(_));
@@ -161,33 +155,28 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
 
 /// Classifies a command, and returns the nodes that it affected. Returns `None` if it had no effect or raises no
 /// question.
-fn action(
-    world: &dyn World,
-    before: &Before,
-    operation: Operation<'_>,
-    has_reply: bool,
-) -> Option<(Action, Vec<NodeId>)> {
-    let (action, subjects) = match operation {
-        Operation::Partition(_) => return Some((Action::Partition, Vec::new())),
-        Operation::Cut(_) | Operation::BlockUdp(_) => return Some((Action::Cut, Vec::new())),
-        Operation::Heal | Operation::Restore(_) => return Some((Action::Heal, Vec::new())),
-        Operation::Inject(nodes, _) => (Action::Inject, world.selected(nodes, true)),
-        Operation::Remove(nodes) => (Action::Remove, world.selected(nodes, true)),
-        Operation::Kill(_) => (Action::Kill, before.changed(world, |_, new| new == Truth::Crashed)),
-        Operation::Restart(..) => (Action::Restart, before.changed(world, |old, _| old == Truth::Crashed)),
-        Operation::Freeze(_) => (Action::Pause, before.changed(world, |_, new| new == Truth::Paused)),
-        Operation::Thaw(_) => (Action::Resume, before.changed(world, |old, _| old == Truth::Paused)),
-        Operation::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
-        Operation::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
-        Operation::AddNode(_) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
-        Operation::Own(own) => own_action(world, before, own, has_reply)?,
-        Operation::Set(..)
-        | Operation::Delay(..)
-        | Operation::Drop(_)
-        | Operation::Slow(..)
-        | Operation::Clock(..)
-        | Operation::Drift(..)
-        | Operation::Corrupt(_) => return None,
+fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool) -> Option<(Action, Vec<NodeId>)> {
+    let (action, subjects) = match command {
+        Command::Partition(_) => return Some((Action::Partition, Vec::new())),
+        Command::Cut(_) | Command::BlockUdp(_) => return Some((Action::Cut, Vec::new())),
+        Command::Heal | Command::Restore(_) => return Some((Action::Heal, Vec::new())),
+        Command::Inject(nodes, _) => (Action::Inject, world.selected(nodes, true)),
+        Command::Remove(nodes) => (Action::Remove, world.selected(nodes, true)),
+        Command::Kill(_) => (Action::Kill, before.changed(world, |_, new| new == Truth::Crashed)),
+        Command::Restart(..) => (Action::Restart, before.changed(world, |old, _| old == Truth::Crashed)),
+        Command::Freeze(_) => (Action::Pause, before.changed(world, |_, new| new == Truth::Paused)),
+        Command::Thaw(_) => (Action::Resume, before.changed(world, |old, _| old == Truth::Paused)),
+        Command::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
+        Command::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
+        Command::AddNode(_) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
+        Command::Own(own) => own_action(world, before, own, has_reply)?,
+        Command::Set(..)
+        | Command::Delay(..)
+        | Command::Drop(_)
+        | Command::Slow(..)
+        | Command::Clock(..)
+        | Command::Drift(..)
+        | Command::Corrupt(_) => return None,
     };
     (!subjects.is_empty()).then_some((action, subjects))
 }
@@ -217,13 +206,7 @@ fn own_action(world: &dyn World, before: &Before, own: &Own, is_refused: bool) -
 
 /// Chooses the condition to track after an action. An outage comes first, then data that a node has missed, and then
 /// membership. If none applies, this tracks the average or the latest update.
-fn topic(
-    world: &dyn World,
-    before: &Before,
-    operation: Operation<'_>,
-    action: Action,
-    subjects: &[NodeId],
-) -> Option<Topic> {
+fn topic(world: &dyn World, before: &Before, command: &Command, action: Action, subjects: &[NodeId]) -> Option<Topic> {
     let nodes = subjects.to_vec();
     let disturbed = || failover(world).filter(|topic| !is_answered(world, topic));
     let believed = |topic| world.census().is_some().then_some(topic);
@@ -241,8 +224,7 @@ fn topic(
         }
         Action::Kill | Action::Pause => disturbed().or_else(|| believed(Topic::Dead(nodes))),
         Action::Leave => {
-            let is_staged =
-                matches!(operation, Operation::Own(own) if world.intent(&own.deed) == Some(Intent::StageLeave));
+            let is_staged = matches!(command, Command::Own(own) if world.intent(&own.deed) == Some(Intent::StageLeave));
             disturbed().or_else(|| believed(Topic::Left { nodes, is_staged }))
         }
         Action::Partition | Action::Isolate | Action::Cut if is_split => disturbed().or_else(|| believed(Topic::Split)),
@@ -250,10 +232,10 @@ fn topic(
         Action::Resume if held_writer.is_some() => {
             held_writer.map(|&writer| Topic::Held { writer, position: Some(before.updates) })
         }
-        Action::Join if matches!(operation, Operation::AddNode(_)) => believed(Topic::Back(nodes)),
+        Action::Join if matches!(command, Command::AddNode(_)) => believed(Topic::Back(nodes)),
         // Restoring some links may leave the cluster split.
         Action::Heal if is_split => disturbed().or_else(|| believed(Topic::Split)),
-        Action::Heal if matches!(operation, Operation::Restore(_)) => {
+        Action::Heal if matches!(command, Command::Restore(_)) => {
             disturbed().or_else(|| missed(world, action, &[])).or_else(|| believed(Topic::Members))
         }
         Action::Restart | Action::Resume | Action::Join => {

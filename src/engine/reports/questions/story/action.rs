@@ -10,7 +10,6 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
 use crate::protocol::{Needs, NodeId};
 use crate::report::Reason;
-use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Own, Selection};
 use crate::sim::inspect::monitor::Activity;
 use crate::time::Instant;
@@ -33,11 +32,11 @@ impl Before {
         let command = &world.commands()[world.acted()].command;
         let refusal = refusal::cause(world, command);
         let mut before = Self { requests: world.request_count(), refusal, ..Self::default() };
-        match command.decode() {
-            Operation::Kill(_) | Operation::Freeze(_) => {
+        match command {
+            Command::Kill(_) | Command::Freeze(_) => {
                 before.roles.extend(world.nodes().filter_map(|node| Some((node, role(world, node)?))));
             }
-            Operation::Clock(..) => before.clocks.extend(world.nodes().map(|node| world.wall_clock(node))),
+            Command::Clock(..) => before.clocks.extend(world.nodes().map(|node| world.wall_clock(node))),
             _ => {}
         }
         before
@@ -62,7 +61,7 @@ fn role(world: &dyn World, node: NodeId) -> Option<NodeRole> {
 
 /// The command that has just run.
 pub(super) struct Acted<'a> {
-    pub operation: Operation<'a>,
+    pub command: &'a Command,
     /// The indices of the requests that the command sent to a store.
     pub requests: Range<usize>,
     /// The nodes that the command affected, in ascending order.
@@ -95,12 +94,12 @@ impl<'a> Acted<'a> {
             Some(raised) => raised.series.commands.last().map_or(&raised.subjects, |last| &last.nodes).clone(),
             None => requests.clone().map(|index| world.request(index).node).collect(),
         };
-        let operation = world.commands()[index].command.decode();
+        let command = &world.commands()[index].command;
         let mut executors = activity.links.executors.clone();
         executors.sort_unstable();
         executors.dedup();
         let count = own.map(|question| count::of(scene, question));
-        Self { operation, requests, nodes, executors, question, count }
+        Self { command, requests, nodes, executors, question, count }
     }
 
     /// Returns the question that the command raised, unless the command is a client request.
@@ -129,7 +128,7 @@ impl<'a> Acted<'a> {
         if let Some(cause) = before.refusal {
             return Some(StoryResult::Refused { cause });
         }
-        if let Operation::Own(own) = self.operation
+        if let Command::Own(own) = self.command
             && is_about_others(world, own)
             && self.executors.is_empty()
         {
@@ -137,7 +136,7 @@ impl<'a> Acted<'a> {
             let cause = if is_missing { RefusalCause::NoNode } else { RefusalCause::Down };
             return Some(StoryResult::Refused { cause });
         }
-        let Operation::Clock(nodes, offset) = self.operation else { return None };
+        let Command::Clock(nodes, offset) = self.command else { return None };
         let moved_back = |node: NodeId| before.clocks[node.index()].since(world.wall_clock(node)).micros();
         let least = world.selected(nodes, true).into_iter().map(moved_back).min()?;
         let is_short = offset.micros() < 0 && least < offset.micros().unsigned_abs();
@@ -146,13 +145,13 @@ impl<'a> Acted<'a> {
 
     /// Returns [`StoryAction::nodes`] and [`StoryAction::peers`].
     fn named_nodes(&self, world: &dyn World, before: &Before) -> [NodeSet; 2] {
-        let ends = match self.operation {
-            Operation::Cut(links) | Operation::Restore(links) | Operation::BlockUdp(links) => {
-                [links.from, links.to].map(|end| world.selected(end, false))
+        let ends = match self.command {
+            Command::Cut(links) | Command::Restore(links) | Command::BlockUdp(links) => {
+                [&links.from, &links.to].map(|end| world.selected(end, false))
             }
-            Operation::Delay(from, to, _) => [from, to].map(|end| world.selected(end, false)),
-            Operation::Drop(target) => [vec![target.from], vec![target.to]],
-            Operation::Own(own) if is_about_others(world, own) => {
+            Command::Delay(from, to, _) => [from, to].map(|end| world.selected(end, false)),
+            Command::Drop(target) => [vec![target.from], vec![target.to]],
+            Command::Own(own) if is_about_others(world, own) => {
                 let executors = match &own.others {
                     // None of the nodes that should run the command is up.
                     Some((_, named)) if self.executors.is_empty() => world.selected(named, false),
@@ -160,15 +159,15 @@ impl<'a> Acted<'a> {
                 };
                 [world.selected(&own.nodes, false), executors]
             }
-            Operation::Partition(_) | Operation::AddNode(_) => [self.nodes.clone(), Vec::new()],
+            Command::Partition(_) | Command::AddNode(_) => [self.nodes.clone(), Vec::new()],
             _ if !self.nodes.is_empty() => [self.nodes.clone(), Vec::new()],
-            operation => {
+            command => {
                 // These commands skip the nodes that are down.
                 let skips_down = matches!(
-                    operation,
-                    Operation::Slow(..) | Operation::Clock(..) | Operation::Drift(..) | Operation::Corrupt(_)
+                    command,
+                    Command::Slow(..) | Command::Clock(..) | Command::Drift(..) | Command::Corrupt(_)
                 );
-                let selections = world.commands()[world.acted() - 1].command.selections();
+                let selections = command.selections();
                 let named =
                     selections.first().map(|nodes| world.selected(nodes, skips_down && before.refusal.is_none()));
                 [named.unwrap_or_default(), Vec::new()]
@@ -181,15 +180,13 @@ impl<'a> Acted<'a> {
         let world = scene.world;
         let index = world.acted() - 1;
         let action = self.action(world);
-        let setting = match self.operation {
-            Operation::Set(name, value) => Some([name.to_string(), value.to_string()]),
+        let setting = match self.command {
+            Command::Set(name, value) => Some([name.to_string(), value.to_string()]),
             _ => None,
         };
         let is_split = action.is_some_and(is_about_network) && scene.sides.is_split();
-        let label = match self.operation {
-            Operation::Own(own) => {
-                world.deeds().iter().find(|deed| deed.name == own.deed).map(|deed| deed.label.into())
-            }
+        let label = match self.command {
+            Command::Own(own) => world.deeds().iter().find(|deed| deed.name == own.deed).map(|deed| deed.label.into()),
             _ => None,
         };
         let [nodes, peers] = self.named_nodes(world, before);
@@ -217,22 +214,22 @@ impl<'a> Acted<'a> {
         match self.requests.clone().next() {
             // A read resumes the tracking of an earlier write, so do not report that write's kind of action.
             Some(index) if world.request(index).written.is_none() => Some(QuestionAction::Read),
-            _ if matches!(self.operation, Operation::Set(..)) => Some(QuestionAction::Set),
+            _ if matches!(self.command, Command::Set(..)) => Some(QuestionAction::Set),
             _ => self.question.map(|question| question.raised.action),
         }
     }
 
     fn value(&self, world: &dyn World) -> Option<String> {
-        match self.operation {
+        match self.command {
             // A counter ignores the word.
-            Operation::Inject(..) if merge_rule(world) == Some("counter") => return Some("+1".into()),
-            Operation::Remove(_) if merge_rule(world) == Some("counter") => return Some("1".into()),
-            Operation::Inject(_, Some(word)) => return Some(word.to_string()),
-            Operation::Drop(target) => return target.name.map(String::from),
-            Operation::Delay(.., latency) => return Some(latency.to_string()),
-            Operation::Slow(_, handling) => return Some(handling.to_string()),
+            Command::Inject(..) if merge_rule(world) == Some("counter") => return Some("+1".into()),
+            Command::Remove(_) if merge_rule(world) == Some("counter") => return Some("1".into()),
+            Command::Inject(_, Some(word)) => return Some(word.to_string()),
+            Command::Drop(target) => return target.name.clone(),
+            Command::Delay(.., latency) => return Some(latency.to_string()),
+            Command::Slow(_, handling) => return Some(handling.to_string()),
             // The amount keeps the unit in which it was given.
-            Operation::Clock(..) | Operation::Drift(..) => {
+            Command::Clock(..) | Command::Drift(..) => {
                 return world.commands()[world.acted() - 1].text().rsplit(' ').next().map(String::from);
             }
             _ => {}

@@ -36,7 +36,7 @@ use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Note};
 use crate::report::Intent;
-use crate::sim::command::operation::Operation;
+use crate::sim::command::Command;
 use crate::sim::inspect::monitor::Activity;
 use action::{Acted, Before};
 use catalog::CatalogChanges;
@@ -150,7 +150,9 @@ impl StoryWriter {
         if let Some(raised) = acted.raised() {
             self.joins.record_question(scene.world, raised);
         }
-        if action.action.is_some_and(is_about_network) || matches!(acted.operation, Operation::Set("loss", _)) {
+        if action.action.is_some_and(is_about_network)
+            || matches!(acted.command, Command::Set(name, _) if name == "loss")
+        {
             self.end_quiet_period();
         }
 
@@ -204,9 +206,9 @@ impl StoryWriter {
             self.quiet = Some(period);
             return;
         }
-        match (acted.raised(), acted.operation) {
+        match (acted.raised(), acted.command) {
             // A protocol-specific command may get its reply later. Any other command is refused at once or not at all.
-            (None, Operation::Own(own)) => {
+            (None, Command::Own(own)) => {
                 let is_eviction = world.intent(&own.deed) == Some(Intent::Evict) && world.census().is_some();
                 let eviction = is_eviction.then(|| Eviction::new(world, world.selected(&own.nodes, false)));
                 self.replies.expect(world, line, acted.executors.clone(), eviction);

@@ -4,7 +4,7 @@ use super::action::Acted;
 use super::{Scene, StoryResult};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
-use crate::sim::command::operation::Operation;
+use crate::sim::command::Command;
 use crate::time::Instant;
 
 /// A period that begins with a network fault, and lasts as long as no live node is marked dead.
@@ -22,9 +22,9 @@ impl QuietPeriod {
     /// Begins a period if the command hinders messages without partitioning the cluster.
     pub fn begin(scene: &Scene<'_>, acted: &Acted<'_>, line: usize) -> Option<Self> {
         let world = scene.world;
-        let is_fault = match acted.operation {
-            Operation::Cut(_) | Operation::BlockUdp(_) => true,
-            Operation::Set("loss", _) => world.settings().share("loss") > 0.0,
+        let is_fault = match acted.command {
+            Command::Cut(_) | Command::BlockUdp(_) => true,
+            Command::Set(name, _) if name == "loss" => world.settings().share("loss") > 0.0,
             _ => false,
         };
         if !is_fault || scene.sides.is_split() {

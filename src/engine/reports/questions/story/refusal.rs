@@ -4,40 +4,38 @@ use super::RefusalCause;
 use crate::engine::reports::world::World;
 use crate::protocol::{Needs, NodeId};
 use crate::report::ReplyKind;
-use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Selection};
 use crate::sim::inspect::monitor::Activity;
 
 /// Returns why a command will find nothing to act on. Must be called before the command runs.
 pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause> {
-    let operation = command.decode();
-    let selection = match operation {
-        Operation::AddNode(contact) => {
+    let selection = match command {
+        Command::AddNode(contact) => {
             let can_be_contact = |node| world.is_up(node) && contact.is_none_or(|named| named == node);
             return (!world.nodes().any(can_be_contact)).then_some(RefusalCause::NoContact);
         }
-        Operation::Drop(target) => return (!world.may_drop(&target)).then_some(RefusalCause::NoMessage),
-        Operation::Cut(links) | Operation::Restore(links) | Operation::BlockUdp(links) => {
-            return missing_end(world, &[links.from, links.to]);
+        Command::Drop(target) => return (!world.may_drop(target)).then_some(RefusalCause::NoMessage),
+        Command::Cut(links) | Command::Restore(links) | Command::BlockUdp(links) => {
+            return missing_end(world, &[&links.from, &links.to]);
         }
-        Operation::Delay(from, to, _) => return missing_end(world, &[from, to]),
-        Operation::Isolate(nodes) => return missing_end(world, &[nodes]),
-        Operation::Own(own) => {
+        Command::Delay(from, to, _) => return missing_end(world, &[from, to]),
+        Command::Isolate(nodes) => return missing_end(world, &[nodes]),
+        Command::Own(own) => {
             let deeds = world.deeds();
             deeds.iter().find(|deed| deed.name == own.deed && deed.needs == Needs::Running)?;
             &own.nodes
         }
-        Operation::Rolling(rolling) => &rolling.nodes,
-        Operation::Inject(nodes, _)
-        | Operation::Remove(nodes)
-        | Operation::Kill(nodes)
-        | Operation::Restart(nodes, _)
-        | Operation::Freeze(nodes)
-        | Operation::Thaw(nodes)
-        | Operation::Slow(nodes, _)
-        | Operation::Clock(nodes, _)
-        | Operation::Drift(nodes, _)
-        | Operation::Corrupt(nodes) => nodes,
+        Command::Rolling(rolling) => &rolling.nodes,
+        Command::Inject(nodes, _)
+        | Command::Remove(nodes)
+        | Command::Kill(nodes)
+        | Command::Restart(nodes, _)
+        | Command::Freeze(nodes)
+        | Command::Thaw(nodes)
+        | Command::Slow(nodes, _)
+        | Command::Clock(nodes, _)
+        | Command::Drift(nodes, _)
+        | Command::Corrupt(nodes) => nodes,
         // A partition, a full heal and a change of a setting are always possible.
         _ => return None,
     };
@@ -48,12 +46,12 @@ pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause
     };
     let up = Vec::from_iter(named.iter().copied().filter(|node| world.is_up(*node)));
     let is_paused = |node: &NodeId| world.is_frozen(*node);
-    match operation {
+    match command {
         _ if named.is_empty() => Some(RefusalCause::NoNode),
-        Operation::Restart(..) => (up == named).then_some(RefusalCause::NotDown),
+        Command::Restart(..) => (up == named).then_some(RefusalCause::NotDown),
         _ if up.is_empty() => Some(RefusalCause::Down),
-        Operation::Freeze(_) => up.iter().all(is_paused).then_some(RefusalCause::Paused),
-        Operation::Thaw(_) => (!up.iter().any(is_paused)).then_some(RefusalCause::NotPaused),
+        Command::Freeze(_) => up.iter().all(is_paused).then_some(RefusalCause::Paused),
+        Command::Thaw(_) => (!up.iter().any(is_paused)).then_some(RefusalCause::NotPaused),
         _ => None,
     }
 }
@@ -69,10 +67,10 @@ fn missing_end(world: &dyn World, ends: &[&Selection]) -> Option<RefusalCause> {
 
 /// Returns what a node's reply to the command with this index means.
 pub(super) fn reply_kind(world: &dyn World, command: usize, reply: &str) -> ReplyKind {
-    match world.commands()[command].command.decode() {
-        Operation::Own(own) => world.reply_kind(&own.deed, reply),
+    match &world.commands()[command].command {
+        Command::Own(own) => world.reply_kind(&own.deed, reply),
         // A node replies to `remove` only if it has nothing to delete.
-        Operation::Remove(_) => ReplyKind::Refusal,
+        Command::Remove(_) => ReplyKind::Refusal,
         _ => ReplyKind::Answer,
     }
 }

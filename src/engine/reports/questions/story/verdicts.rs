@@ -14,7 +14,7 @@ use crate::engine::reports::questions::report::{QuestionAction as Action, Rollin
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
 use crate::protocol::{Belief, NodeId, Note};
-use crate::sim::command::operation::Operation;
+use crate::sim::command::Command;
 use crate::sim::inspect::monitor::Activity;
 use crate::time::Instant;
 use std::collections::BTreeSet;
@@ -110,7 +110,7 @@ impl Verdicts {
 
     pub fn rolling(&self, world: &dyn World, lines: &Lines) -> Option<RollingProgress> {
         let Raised { acted, start, earliest_end, subjects, .. } = self.rolling.as_ref()?;
-        let Operation::Rolling(command) = world.commands()[acted - 1].command.decode() else { return None };
+        let Command::Rolling(command) = &world.commands()[acted - 1].command else { return None };
         let elapsed = world.now().since(*start).micros();
         // Without a gap, all batches stop at once.
         let batches = elapsed.checked_div(command.gap.micros()).map_or(u64::MAX, |gaps| gaps + 1);
