@@ -1,6 +1,7 @@
 // Slide decks as lessons: images, warnings and layout. The format is tested in unit/lesson-decks.test.js.
 import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import words from '../../../www/words/en.js';
 import { block } from '../lessons/markdown.js';
 import { saveAs } from './downloads.js';
@@ -219,4 +220,43 @@ test('a dropped folder opens its lesson with its images @disk', async ({ page, c
     await devtools.send('Input.dispatchDragEvent', { type, x: 200, y: 200, data });
   }
   await expectTree(page);
+});
+
+test.describe('a lesson file with a note', () => {
+  const NOTED = lesson('## Zoë calls\n\nNote: SECRET answer');
+  const utf16 = (text) => Buffer.from(text, 'utf16le');
+
+  async function openBytes(page, buffer) {
+    await openRun(page, 'nodes 7');
+    await press(page, 'Lessons');
+    await pick(page, words.myLessons.openFile, { name: 'week.md', mimeType: 'text/markdown', buffer });
+  }
+
+  for (const [encoding, bytes] of Object.entries({
+    'UTF-8 with a byte order mark': Buffer.from(`\ufeff${NOTED}`),
+    'UTF-16LE with a byte order mark': utf16(`\ufeff${NOTED}`),
+    'UTF-16BE with a byte order mark': utf16(`\ufeff${NOTED}`).swap16(),
+  })) {
+    test(`opens as ${encoding}, without the note`, async ({ page }) => {
+      await openBytes(page, bytes);
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Zoë calls');
+      await expect(page.locator('body')).not.toContainText('SECRET');
+    });
+  }
+
+  // Without the “ë”, only its NULs tell UTF-16 from UTF-8.
+  const ascii = NOTED.replace('ë', 'e');
+  for (const [encoding, bytes] of Object.entries({
+    'UTF-16LE without a byte order mark': utf16(ascii),
+    'UTF-16BE without a byte order mark': utf16(ascii).swap16(),
+    'UTF-16 that was appended to UTF-8': Buffer.concat([Buffer.from(ascii), utf16(ascii)]),
+    'Latin-1': Buffer.from(NOTED, 'latin1'),
+    gzip: gzipSync(NOTED),
+  })) {
+    test(`is refused as ${encoding}`, async ({ page }) => {
+      await openBytes(page, bytes);
+      await expect(page.getByRole('alert')).toContainText(words.notice.encoding);
+      await expect(page.locator('#title')).toContainText('7 nodes');
+    });
+  }
 });

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { addressOf, dependenciesOf, readAddress, USUAL } from '../../../www/tools/cluster/address.js';
 import { droppedFiles, readFiles } from '../../../www/tools/cluster/files.js';
 import { listFiles } from '../../project/files.js';
+import '../file-reader.js';
 import { loadEngine } from '../lessons/engine.js';
 
 const glue = await loadEngine();
