@@ -4,7 +4,7 @@ use crate::engine::{Description, Engine};
 use crate::kit::shop::ITEMS;
 use crate::knob::{Kind, Knob, Zero};
 use crate::lab::classroom::PresetRule;
-use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
+use crate::lab::metrics::{METRICS, Metric};
 use crate::protocol::{Info, TopologyUse};
 use crate::registry::{Entry, Registry};
 use crate::report::{Category, RollingRestart};
@@ -207,11 +207,6 @@ fn zero_entry(knob: &Knob, meaning: Zero) -> ZeroEntry {
     ZeroEntry { setting: knob.name, zero, kind, value, switch }
 }
 
-/// Returns the catalog of the built-in protocols.
-pub fn catalog() -> Catalog {
-    of_registry(&Registry::builtin())
-}
-
 /// Returns the catalog of a registry's protocols.
 pub fn of_registry(registry: &Registry) -> Catalog {
     let named = |&(name, label, help): &(&'static str, &'static str, &'static str)| Named { name, label, help };
@@ -227,17 +222,12 @@ pub fn of_registry(registry: &Registry) -> Catalog {
         topologies: SHAPES.iter().map(named).collect(),
         protocols: protocols.collect(),
         commands: command::COMMANDS.iter().map(named).collect(),
-        metrics: METRICS.iter().chain([&LIMITS_REACHED]).map(metric_entry).collect(),
+        metrics: METRICS.iter().map(metric_entry).collect(),
     }
 }
 
 /// Returns the catalog entry of a run's protocol, with that run's message kinds, commands and node groups.
-pub fn of_run(run: &dyn Engine) -> Option<ProtocolEntry<'_>> {
-    of_run_in(&Registry::builtin(), run)
-}
-
-/// Like [`of_run`], for a run that `registry` started.
-pub fn of_run_in<'a>(registry: &Registry, run: &'a dyn Engine) -> Option<ProtocolEntry<'a>> {
+pub fn of_run<'a>(registry: &Registry, run: &'a dyn Engine) -> Option<ProtocolEntry<'a>> {
     Some(describe(registry.find(&run.setup().protocol).ok()?, run.describe()))
 }
 

@@ -172,7 +172,7 @@ impl<P: Protocol> Host<P> {
             disconnects: None,
             limits: None,
             marks: None,
-            reply_links: None,
+            command: None,
         };
         handler(&self.protocol, &mut self.state, &mut ctx);
         let mut did = ctx.effect;

@@ -162,7 +162,7 @@ impl<P: Portable> Member for ErasedHost<P> {
                 Wish::Send { to, bytes, wire, tells }
             }
             Effect::Note(note) => Wish::Note(note),
-            Effect::Say(answer) => Wish::Say(answer),
+            Effect::Say(reply) => Wish::Say(reply.text),
             Effect::Quit => Wish::Quit,
             Effect::Fault(why) => Wish::Fault(why),
             Effect::Timer(..) | Effect::Tick(..) | Effect::Again(_) => unreachable!("a host sees to these itself"),

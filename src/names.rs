@@ -1,7 +1,5 @@
 //! Identifiers of nodes and updates.
 
-pub(crate) mod reply_links;
-
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -21,7 +21,7 @@ use crate::kit::content::Content;
 use crate::knob::{Knob, Problem, Zero};
 use crate::lab::classroom::{self, PresetRule};
 use crate::lab::what_if::Model;
-use crate::lab::{self, Outcome, Plan, TrialReport};
+use crate::lab::{self, Outcome, Plan};
 use crate::protocol::{Info, Protocol, TopologyUse};
 use crate::protocols::rumor::{Rumor, RumorOf};
 use crate::protocols::*;
@@ -54,8 +54,8 @@ pub const REGISTRY: &[Entry] = &[
     Entry::shared::<program::Program>(),
 ];
 
-/// The registry that the functions of this module use.
-static BUILTIN: Registry = Registry::builtin();
+/// The built-in protocols.
+pub static BUILTIN: Registry = Registry::builtin();
 
 /// The pseudo-protocol that replays a recording of real nodes. Menus omit it, because it cannot run without a
 /// recording.
@@ -130,7 +130,7 @@ pub struct Entry {
 }
 
 /// A function that runs a setup once per seed, without recording. See [`lab::trials`].
-type Trials = fn(&Setup, Plan, &mut dyn Iterator<Item = u32>, &mut TrialReport<'_>) -> Result<(), Problems>;
+type Trials = fn(&Setup, Plan, &mut dyn Iterator<Item = u32>, &mut dyn FnMut(u32, Outcome)) -> Result<(), Problems>;
 
 /// All validation errors of a setup.
 pub type Problems = Vec<Problem>;
@@ -221,31 +221,6 @@ impl Entry {
     }
 }
 
-/// Returns the built-in protocol with this name.
-pub fn find(name: &str) -> Result<&'static Entry, Problem> {
-    BUILTIN.find(name)
-}
-
-/// Validates a setup without running it, and returns all errors.
-pub fn check(setup: &Setup) -> Result<(), Problems> {
-    Ok(BUILTIN.check(setup)?)
-}
-
-/// Starts a run, paused at time zero, that can be inspected and rewound.
-pub fn begin(setup: &Setup) -> Result<Box<dyn Engine>, Problems> {
-    Ok(BUILTIN.begin(setup)?)
-}
-
-/// Runs a setup once for each of `seeds`, without recording, and passes each seed and outcome to `report`.
-pub fn trials(
-    setup: &Setup,
-    plan: Plan,
-    seeds: &mut dyn Iterator<Item = u32>,
-    report: &mut dyn FnMut(u32, Outcome),
-) -> Result<(), Problems> {
-    Ok(BUILTIN.trials(setup, plan, seeds, report)?)
-}
-
 /// Parses and validates a setup's settings and commands for protocol `P`.
 pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Problems> {
     let mut problems = Vec::new();
@@ -257,8 +232,11 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
         }
     }
     // `Family` has no name of its own, so look up the actual protocol by the setup's name.
-    let info =
-        if P::INFO.name.is_empty() { find(&setup.protocol).map_err(|problem| vec![problem])?.info } else { P::INFO };
+    let info = if P::INFO.name.is_empty() {
+        BUILTIN.find(&setup.protocol).map_err(|problem| vec![problem])?.info
+    } else {
+        P::INFO
+    };
     let settings = match Settings::check(setup, &knobs(&info)) {
         Ok(settings) => settings,
         Err(others) => return Err([others, problems].concat()),
@@ -286,10 +264,10 @@ fn run_trials<P: Protocol>(
     setup: &Setup,
     plan: Plan,
     seeds: &mut dyn Iterator<Item = u32>,
-    report: &mut TrialReport<'_>,
+    report: &mut dyn FnMut(u32, Outcome),
 ) -> Result<(), Problems> {
     let (settings, commands) = prepare::<P>(setup)?;
-    lab::trials_with_limits::<P>(&settings, &commands, plan, seeds, report).map_err(|problem| vec![problem])
+    lab::trials::<P>(&settings, &commands, plan, seeds, report).map_err(|problem| vec![problem])
 }
 
 #[cfg(feature = "cli")]

@@ -109,7 +109,7 @@ impl Question<'_> {
     }
 
     fn entry(&self) -> &'static registry::Entry {
-        registry::find(self.reading.product.protocol).expect("products run on protocols that there are")
+        registry::BUILTIN.find(self.reading.product.protocol).expect("products run on protocols that there are")
     }
 
     /// Returns the time at which a member crashes or pauses.

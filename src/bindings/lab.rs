@@ -8,7 +8,7 @@ use crate::lab::grid::{self, Axis};
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::lab::{self, Digest, Outcome, Plan, Until};
-use crate::protocol::{Limits, NodeId};
+use crate::protocol::NodeId;
 use crate::settings::Setup;
 use crate::topology::edge_list;
 use js_sys::Float64Array;
@@ -77,15 +77,15 @@ pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Flo
     }
     setup.commands = lab::with_update(setup.commands);
     let plan = Plan { until, cap: None, digest: Digest::Counters };
-    let mut rows = Vec::with_capacity(count as usize * (METRICS.len() + 2));
+    let mut rows = Vec::with_capacity(count as usize * (METRICS.len() + 1));
     let mut crash = None;
-    let mut report = |seed, outcome: Outcome, limits: Limits| {
+    let mut report = |seed, outcome: Outcome| {
         crash = crash.take().or_else(|| find_crash(&setup, seed, &outcome));
-        rows.extend(outcome.values.into_iter().chain([limits.metric()]).map(|value| value.unwrap_or(f64::NAN)));
+        rows.extend(outcome.values.map(|value| value.unwrap_or(f64::NAN)));
         rows.push(f64::from(u8::from(outcome.ending == lab::Ending::Cap)));
     };
     let mut seeds = (0..count).map(|seed| first.wrapping_add(seed));
-    registry().trials_with_limits(&setup, plan, &mut seeds, &mut report).map_err(|error| to_js(&error.problems))?;
+    registry().trials(&setup, plan, &mut seeds, &mut report).map_err(|error| to_js(&error.problems))?;
     crash.map_or_else(|| Ok(Float64Array::from(&rows[..])), |problem| Err(to_js(&[problem])))
 }
 

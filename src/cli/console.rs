@@ -97,7 +97,7 @@ pub fn run(setup: &Setup, plan: Plan) -> Result<(SeedResult, Option<ProgramError
     let mut run = start::<false>(setup)?;
     let (seed, scale) = (run.settings().seed, Scale::new(run.settings()));
     let outcome = lab::finish(&mut run, plan, scale);
-    Ok((SeedResult { seed, outcome, limits: run.tally().limits.metric() }, run.observer().error.clone()))
+    Ok((SeedResult { seed, outcome }, run.observer().error.clone()))
 }
 
 /// Runs a program and shows what it prints. Then follows the cluster's reaction to the last action, at most until

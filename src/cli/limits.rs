@@ -3,6 +3,7 @@
 use super::each::Outcomes;
 use super::output::note;
 use crate::engine::Engine;
+use crate::lab::metrics::LIMITS_REACHED;
 use crate::protocol::Limit;
 
 const WARNING: &str = "reached a limit of the simulator, so a real cluster may behave differently.";
@@ -25,7 +26,7 @@ pub fn reached(run: &dyn Engine) -> Vec<Limit> {
 
 /// Returns how many of a sweep's runs have reached a limit.
 pub fn count(outcomes: &[Outcomes]) -> usize {
-    outcomes.iter().flatten().filter(|run| run.limits > Some(0.0)).count()
+    outcomes.iter().flatten().filter(|run| run.outcome.metric(LIMITS_REACHED) > Some(0.0)).count()
 }
 
 /// Prints a note with the number of runs that reached a limit, unless it is zero.

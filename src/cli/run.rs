@@ -13,9 +13,8 @@ use super::table;
 use super::time_series::TimeSeries;
 use crate::engine::reports::Estimates;
 use crate::engine::reports::questions::Conclusion;
-use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric, Unit};
+use crate::lab::metrics::{METRICS, Metric, Unit};
 use crate::lab::{Digest, Ending, Outcome};
-use crate::protocol::Limits;
 use crate::registry::Registry;
 use crate::settings::Setup;
 use serde::Serialize;
@@ -50,7 +49,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     match (args.json, series) {
         (true, series) => {
             let estimate_error = estimates.error.map(|percent| percent / 100.0);
-            let report = RunReport::new(&setup, &outcome, limits, series.map(TimeSeries::by_name));
+            let report = RunReport::new(&setup, &outcome, series.map(TimeSeries::by_name));
             let (error, question) = (error.as_ref(), answers.json());
             let replies = super::replies::json(&replies);
             let story = story.as_ref().map(super::story::json);
@@ -101,8 +100,8 @@ struct RunReport<'a> {
 }
 
 impl<'a> RunReport<'a> {
-    fn new(setup: &'a Setup, outcome: &Outcome, limits: Limits, series: Option<ByName<Vec<f64>, String>>) -> Self {
-        let values = METRICS.iter().zip(outcome.values).chain([(&LIMITS_REACHED, limits.metric())]);
+    fn new(setup: &'a Setup, outcome: &Outcome, series: Option<ByName<Vec<f64>, String>>) -> Self {
+        let values = METRICS.iter().zip(outcome.values);
         Self {
             described: Described::new(setup),
             ended: outcome.ending,

@@ -116,7 +116,7 @@ impl<'a> Runs<'a> {
         self.missing_metrics.extend(table.missing_metrics());
         let mut rows = table.rows().peekable();
         while let Some(row) = rows.next() {
-            let Run { sweep, number, seed, outcome, limits } = match row.run() {
+            let Run { sweep, number, seed, outcome } = match row.run() {
                 // Tolerate a truncated last row, as left by a full disk.
                 Err(_) if partial && rows.peek().is_none() && !text.ends_with('\n') => {
                     note(format!("{}: {}", file.display(), row.error("Skipped an incomplete last row.")));
@@ -163,7 +163,7 @@ impl<'a> Runs<'a> {
                 None
             };
             self.errors.extend(error.map(|error| ((key, seed), error)));
-            outcomes.push(SeedResult { seed, outcome, limits });
+            outcomes.push(SeedResult { seed, outcome });
         }
         Ok(())
     }

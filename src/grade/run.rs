@@ -41,7 +41,7 @@ pub(super) struct Uptime {
 
 /// Returns a plan's settings, with its budgets.
 pub(super) fn settings(plan: &Plan) -> Result<Settings, Problems> {
-    let mut knobs = registry::find(&plan.setup.protocol).map_err(|problem| vec![problem])?.knobs();
+    let mut knobs = registry::BUILTIN.find(&plan.setup.protocol).map_err(|problem| vec![problem])?.knobs();
     knobs.extend(BUDGETS);
     let mut settings = Settings::check(&plan.setup, &knobs)?;
     for (budget, limit) in &plan.budgets {

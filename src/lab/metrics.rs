@@ -289,17 +289,17 @@ pub const METRICS: &[Metric] = &[
     metric("seconds", "Simulated time", Unit::Seconds, "Simulated time at the end of the run.", |r| {
         Some(r.now.seconds())
     }),
+    metric(
+        LIMITS_REACHED,
+        "Simulator limits reached",
+        Unit::Count,
+        "Number of the simulator’s own limits that changed the run. It has no value if none did.",
+        |r| r.tally.limits.metric(),
+    ),
 ];
 
-/// The number of simulator [limits](crate::protocol::Limit) that a run has hit. Reports list it after [`METRICS`]. It
-/// is not in that list because the list's length is part of the public type [`Values`].
-pub(crate) const LIMITS_REACHED: Metric = metric(
-    "limits_reached",
-    "Simulator limits reached",
-    Unit::Count,
-    "Number of the simulator’s own limits that changed the run. It has no value if none did.",
-    |r| r.tally.limits.metric(),
-);
+/// The name of the metric that counts the simulator's [limits](crate::protocol::Limit) that a run has hit.
+pub const LIMITS_REACHED: &str = "limits_reached";
 
 const fn metric(
     name: &'static str,

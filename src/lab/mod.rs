@@ -19,7 +19,6 @@ pub(crate) use detection_time::DetectionTime;
 pub(crate) use ending::{ending_for, has_spread_ended};
 #[cfg(feature = "cli")]
 pub(crate) use trials::sprint;
-pub(crate) use trials::{TrialReport, trials_with_limits};
 pub use trials::{drive, finish, trials};
 
 use crate::knob::{Problem, nearest, parse_duration};

@@ -13,7 +13,7 @@ pub(super) use crate::observe::Bare as TrialObserver;
 #[cfg(target_arch = "wasm32")]
 pub(super) use crate::observe::recorder::Recorder as TrialObserver;
 use crate::observe::{Observer, Tally};
-use crate::protocol::{Course, Limits, NodeId, Protocol, Sprint};
+use crate::protocol::{Course, NodeId, Protocol, Sprint};
 use crate::settings::Settings;
 use crate::sim::command::{Command, Selection, Timed};
 use crate::sim::{Simulation, interval};
@@ -32,22 +32,9 @@ pub fn trials<P: Protocol>(
     seeds: &mut dyn Iterator<Item = u32>,
     report: &mut dyn FnMut(u32, Outcome),
 ) -> Result<(), Problem> {
-    trials_with_limits::<P>(settings, commands, plan, seeds, &mut |seed, outcome, _| report(seed, outcome))
-}
-
-/// A callback that receives a run's seed, its outcome, and the simulator limits that it has hit.
-pub(crate) type TrialReport<'a> = dyn FnMut(u32, Outcome, Limits) + 'a;
-
-pub(crate) fn trials_with_limits<P: Protocol>(
-    settings: &Settings,
-    commands: &[Timed],
-    plan: Plan,
-    seeds: &mut dyn Iterator<Item = u32>,
-    report: &mut TrialReport<'_>,
-) -> Result<(), Problem> {
     let plan = plan.of::<P>(settings, commands);
     if let Some(mut shortcut) = FastPath::new::<P>(settings, commands, plan) {
-        seeds.for_each(|seed| report(seed, shortcut.run(seed), shortcut.tally.limits));
+        seeds.for_each(|seed| report(seed, shortcut.run(seed)));
         return Ok(());
     }
     let scale = Scale::new(settings);
@@ -55,7 +42,7 @@ pub(crate) fn trials_with_limits<P: Protocol>(
         let mut settings = settings.clone();
         settings.seed = seed;
         let mut run = Simulation::<P, TrialObserver>::new(settings, commands.to_vec())?;
-        report(seed, finish(&mut run, plan, scale), run.tally().limits);
+        report(seed, finish(&mut run, plan, scale));
     }
     Ok(())
 }

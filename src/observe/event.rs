@@ -63,10 +63,6 @@ pub(crate) enum Kind {
     Takeover(NodeId),
 }
 
-// The cells of `Send` hold plain values that a panic cannot leave half written. Without this, `Simulation` and the other
-// public types that hold a trace would not be unwind safe.
-impl std::panic::RefUnwindSafe for Kind {}
-
 /// One attempt by TCP to transmit a message. Times are in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

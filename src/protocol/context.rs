@@ -1,9 +1,9 @@
 //! The [`Context`] that handlers receive, and the effects that they produce.
 
+use super::reply::{CommandReply, CurrentCommand};
 use super::{Belief, Connection, Limit, Limits, Mark, NodeId, Protocol, Range, Update};
 use crate::dice::Dice;
 use crate::names::CommandId;
-use crate::names::reply_links::ReplyLinks;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::rc::Rc;
@@ -39,8 +39,8 @@ pub struct Context<'a, P: Protocol> {
     /// The branches that the handler takes, recorded only while the Code view traces this node. They are kept apart
     /// from `effects`, because an effect's index seeds its random draws.
     pub(crate) marks: Option<&'a mut Vec<Mark>>,
-    /// Links replies to their commands. `None` unless the run keeps a story.
-    pub(crate) reply_links: Option<&'a mut ReplyLinks>,
+    /// The command that is being handled. `None` unless the run keeps a story.
+    pub(crate) command: Option<&'a mut CurrentCommand>,
 }
 
 /// Flags for the result of handling a message: useful, redundant, refused, or any combination.
@@ -98,8 +98,8 @@ pub enum Effect<P: Protocol> {
     Quit,
     /// Crash the process with this error message.
     Fault(Rc<str>),
-    /// Reply to the user with this text.
-    Say(Rc<str>),
+    /// Reply to the user. The box keeps the other, far more frequent effects small.
+    Say(Box<CommandReply>),
 }
 
 /// Replaces each [`Effect::Again`] with an [`Effect::Send`] of a copy of the preceding message.
@@ -241,24 +241,25 @@ impl<P: Protocol> Context<'_, P> {
     /// Replies to the client or operator that sent a command to this node.
     #[doc(alias = "reply")]
     pub fn say(&mut self, answer: impl Into<Rc<str>>) {
-        self.effects.push(Effect::Say(answer.into()));
+        self.push_reply(CommandReply { text: answer.into(), command: None });
     }
 
     /// Returns the ID of the command being handled, for a later [`reply_to`](Self::reply_to). Outside of
     /// [`Protocol::order`], the ID names no command.
     pub fn defer_reply(&mut self) -> CommandId {
-        let Some(links) = &mut self.reply_links else { return CommandId::default() };
-        links.is_deferred |= links.current.0.is_some();
-        links.current
+        let Some(command) = &mut self.command else { return CommandId::default() };
+        command.is_deferred |= command.id.0.is_some();
+        command.id
     }
 
     /// Like [`say`](Self::say), but names the command. A plain reply is taken to answer the latest command.
     pub fn reply_to(&mut self, command: CommandId, answer: impl Into<Rc<str>>) {
-        let answer = answer.into();
-        if let Some(links) = &mut self.reply_links {
-            links.named.push((answer.clone(), command));
-        }
-        self.say(answer);
+        self.push_reply(CommandReply { text: answer.into(), command: Some(command) });
+    }
+
+    /// Adds a reply to the effects, such as one that an underlying protocol gave [`within`](Self::within) this handler.
+    pub fn push_reply(&mut self, reply: CommandReply) {
+        self.effects.push(Effect::Say(Box::new(reply)));
     }
 
     /// Tells the operator something that is not the result of any command, such as a failed attempt to join.
@@ -318,7 +319,7 @@ impl<P: Protocol> Context<'_, P> {
             disconnects: self.disconnects.as_deref_mut(),
             limits: self.limits.as_deref_mut(),
             marks: self.marks.as_deref_mut(),
-            reply_links: self.reply_links.as_deref_mut(),
+            command: self.command.as_deref_mut(),
         };
         handler(&mut inner);
         self.effect = inner.effect;

@@ -36,6 +36,7 @@ mod info;
 mod limit;
 mod mark;
 mod portable;
+mod reply;
 mod reporter;
 mod sprint;
 
@@ -57,6 +58,8 @@ pub(crate) use limit::Limits;
 pub use mark::Marker;
 pub(crate) use mark::{Mark, Marked};
 pub use portable::Portable;
+pub use reply::CommandReply;
+pub(crate) use reply::CurrentCommand;
 pub use reporter::Reporter;
 use serde::Serialize;
 pub use sprint::{Course, Sprint, Sprinted};

@@ -207,14 +207,9 @@ pub trait Reporter<P: Protocol> {
         &[]
     }
 
-    /// Returns the result of the latest service lookup that has ended at this node.
-    fn lookup_result(&self, node: &P::Node) -> Option<LookupResult> {
+    /// Returns the result of the service lookup that this node has just reported as `reply`.
+    fn lookup_result(&self, node: &P::Node, reply: &str) -> Option<LookupResult> {
         None
-    }
-
-    /// Returns the result that this node has just reported as `reply`. Needed if one handler can end several lookups.
-    fn lookup_result_for(&self, node: &P::Node, reply: &str) -> Option<LookupResult> {
-        self.lookup_result(node)
     }
 
     /// Returns the result that `message` carries, if it is the reply to a service lookup.

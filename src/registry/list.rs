@@ -3,7 +3,7 @@
 use super::{Entry, RECORDED, REGISTRY, SetupError};
 use crate::engine::Engine;
 use crate::knob::{Problem, nearest};
-use crate::lab::{Outcome, Plan, TrialReport};
+use crate::lab::{Outcome, Plan};
 use crate::settings::Setup;
 use std::borrow::Cow;
 use std::fmt;
@@ -93,16 +93,6 @@ impl Registry {
         plan: Plan,
         seeds: &mut dyn Iterator<Item = u32>,
         report: &mut dyn FnMut(u32, Outcome),
-    ) -> Result<(), SetupError> {
-        self.trials_with_limits(setup, plan, seeds, &mut |seed, outcome, _| report(seed, outcome))
-    }
-
-    pub(crate) fn trials_with_limits(
-        &self,
-        setup: &Setup,
-        plan: Plan,
-        seeds: &mut dyn Iterator<Item = u32>,
-        report: &mut TrialReport<'_>,
     ) -> Result<(), SetupError> {
         Ok((self.find(&setup.protocol)?.trials)(setup, plan, seeds, report)?)
     }

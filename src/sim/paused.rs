@@ -60,7 +60,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub(super) fn instruct(&mut self, node: NodeId, instruction: Instruction) {
         let command = self.next_command - 1;
         if let Some(monitoring) = &mut self.monitoring {
-            monitoring.links.executors.push(node);
+            monitoring.executors.push(node);
         }
         if self.is_frozen(node) {
             self.observer.command_waits(self.now, node, self.commands[command].text());
@@ -103,7 +103,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             (Instruction::Own(_), _) => unreachable!("only a protocol's own command gives this instruction"),
         };
         if let Some(monitoring) = &mut self.monitoring {
-            monitoring.links.current = CommandId(Some(command));
+            monitoring.command.id = CommandId(Some(command));
         }
         if order == Order::Remove { self.serve_removal(node, command) } else { self.serve(node, command, order) }
     }

@@ -15,7 +15,7 @@ fn aliases_give_the_same_run_and_are_saved_as_the_released_words() {
     let text =
         "gossip 6; protocol swim; at 1s pause 3; at 9s resume 3; at 10s crash 2; branch 5s seen 8s; at 6s crash 1";
     let play = |text: &str, command: &str| {
-        let mut run = registry::begin(&scenario::read(text).unwrap()).unwrap();
+        let mut run = registry::BUILTIN.begin(&scenario::read(text).unwrap()).unwrap();
         run.advance(Instant::from_micros(12_000_000), u64::MAX);
         run.command(command).unwrap();
         (run.status().up, run.digest(), scenario::write(&run.setup()))

@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 
 /// Returns node 3's card after `seconds`, as JSON.
 fn card(seconds: u64, statements: &str) -> Value {
-    let mut run = registry::begin(&scenario::read(&format!("gossip 7; nodes 4; {statements}")).unwrap()).unwrap();
+    let mut run =
+        registry::BUILTIN.begin(&scenario::read(&format!("gossip 7; nodes 4; {statements}")).unwrap()).unwrap();
     run.seek(Instant::from_micros(seconds * 1_000_000));
     let query = serde_json::from_value(json!({ "nodes": [3] })).unwrap();
     json!(run.reports().unwrap().cards(&query).unwrap()[0])

@@ -23,7 +23,7 @@ fn selected() -> Registry {
 #[test]
 #[should_panic = "mail: a message kind is missing"]
 fn a_protocol_that_breaks_a_rule_is_named() {
-    let mut mail = *registry::find("mail").expect("direct mail");
+    let mut mail = *registry::BUILTIN.find("mail").expect("direct mail");
     mail.info.messages = &[];
     contract::messages_have_valid_recipients_and_kinds(&Registry::empty().with(mail));
 }
@@ -31,7 +31,7 @@ fn a_protocol_that_breaks_a_rule_is_named() {
 /// Regression test: the lab treated any setting named `stop` as the rumor protocol's stop rule, and panicked.
 #[test]
 fn a_protocol_may_reuse_the_setting_names_of_other_protocols() {
-    let mail = registry::find("mail").expect("direct mail");
+    let mail = registry::BUILTIN.find("mail").expect("direct mail");
     let setup = scenario::read("gossip 4; protocol mail; nodes 20; at 0s inject 1").expect("a scenario");
     let (plain, commands) = registry::prepare::<Mail>(&setup).expect("a run");
     let others = REGISTRY.iter().flat_map(|entry| entry.info.knobs).filter(|knob| !plain.has(knob.name));

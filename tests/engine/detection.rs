@@ -17,7 +17,7 @@ fn outcome(text: &str, until: &str) -> Outcome {
     let plan = Plan { until: Some(until.parse().unwrap()), ..Plan::default() };
     let mut outcomes = Vec::new();
     let mut seeds = std::iter::once(setup.seed.parse().unwrap());
-    registry::trials(&setup, plan, &mut seeds, &mut |_, outcome| outcomes.push(outcome)).unwrap();
+    registry::BUILTIN.trials(&setup, plan, &mut seeds, &mut |_, outcome| outcomes.push(outcome)).unwrap();
     outcomes.remove(0)
 }
 
@@ -181,7 +181,7 @@ fn the_figures_agree_with_the_log_under_random_faults() {
             let commands: Vec<_> = faults.iter().map(|(second, command)| format!("at {second}s {command}")).collect();
             let text =
                 format!("gossip {VERSION}; protocol {protocol}; nodes {NODES}; seed {seed}; {}", commands.join("; "));
-            let mut run = registry::begin(&scenario::read(&text).unwrap()).unwrap();
+            let mut run = registry::BUILTIN.begin(&scenario::read(&text).unwrap()).unwrap();
             let reader = read_log(&mut *run, faults.last().unwrap().0 + 3 * gap);
             let crashes = run.detection().crashes.into_iter();
             let figures = crashes.map(|one| (one.node.index(), one.at, one.lasts, [one.first, one.median, one.all]));

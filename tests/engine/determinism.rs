@@ -21,7 +21,7 @@ fn cases() -> impl Iterator<Item = (&'static str, u64, &'static str)> {
 
 fn digest_after(seconds: u64, text: &str) -> String {
     let setup = scenario::read(text).expect(text);
-    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
     run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
     format!("{:016x}", run.digest())
 }
@@ -40,7 +40,7 @@ fn golden_digests_hold() {
 fn seeking_back_and_forth_ends_in_the_same_run() {
     for (digest, seconds, text) in cases() {
         let setup = scenario::read(text).expect(text);
-        let mut run = registry::begin(&setup).expect("a golden scenario runs");
+        let mut run = registry::BUILTIN.begin(&setup).expect("a golden scenario runs");
         let end = Instant::from_micros(seconds * 1_000_000);
         for at in [seconds, seconds / 3, seconds / 2, 0] {
             run.seek(Instant::from_micros(at * 1_000_000));
@@ -55,7 +55,7 @@ fn seeking_back_and_forth_ends_in_the_same_run() {
 fn advancing_in_small_steps_gives_the_same_digest() {
     for (digest, seconds, text) in cases() {
         let setup = scenario::read(text).expect(text);
-        let mut run = registry::begin(&setup).expect("a golden scenario runs");
+        let mut run = registry::BUILTIN.begin(&setup).expect("a golden scenario runs");
         let end = Instant::from_micros(seconds * 1_000_000);
         while run.advance(end, 7) >= 7 {}
         assert_eq!(format!("{:016x}", run.digest()), digest, "{text}");
@@ -79,7 +79,7 @@ fn the_digests_of_release_7597f9e_hold() {
     assert_eq!(rows.len(), 303);
     for row in rows {
         let [until, digest, text] = Vec::from_iter(row.split('\t'))[..] else { panic!("{row}") };
-        let mut run = registry::begin(&scenario::read(text).expect(text)).expect(text);
+        let mut run = registry::BUILTIN.begin(&scenario::read(text).expect(text)).expect(text);
         run.advance(Instant::ZERO + parse_duration(until).expect(until), u64::MAX);
         assert_eq!(format!("{:016x}", run.digest()), digest, "{text}");
     }

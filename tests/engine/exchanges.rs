@@ -22,7 +22,7 @@ const END: f64 = 12e6;
 
 fn begin(scenario: &str) -> Box<dyn Engine> {
     let setup = scenario::read(&format!("gossip {VERSION}; {scenario}")).unwrap();
-    registry::begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"))
+    registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"))
 }
 
 fn micros(at: f64) -> Instant {

@@ -8,7 +8,7 @@ use gossip_workshop::time::Instant;
 const CLUSTER: &str = "gossip 1\nnodes 30\nseed 5\nset loss 10%\nat 0s inject 1\nat 12s inject 2\n";
 
 fn begin(text: &str) -> Box<dyn Engine> {
-    registry::begin(&scenario::read(text).expect("a scenario")).expect("a run")
+    registry::BUILTIN.begin(&scenario::read(text).expect("a scenario")).expect("a run")
 }
 
 fn second(second: u64) -> Instant {

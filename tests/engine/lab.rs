@@ -69,7 +69,7 @@ fn flags_mean_what_a_scenario_means() {
     let run = json(&[&["run", "--until", "20s", "--json"], &flags[..], &commands[..]].concat());
     let text_form = "gossip 1;nodes 50;seed 9;set fanout 2;set loss 10%;topology random 4;\
                      at 0s inject 1;at 1s kill 10%;at 8s restart all empty";
-    let mut engine = registry::begin(&scenario::read(text_form).unwrap()).unwrap_or_else(|p| panic!("{p:?}"));
+    let mut engine = registry::BUILTIN.begin(&scenario::read(text_form).unwrap()).unwrap_or_else(|p| panic!("{p:?}"));
     engine.advance(Instant::from_micros(20_000_000), u64::MAX);
     assert_eq!(run["digest"].as_str(), Some(format!("{:016x}", engine.digest()).as_str()));
     let status = engine.status();

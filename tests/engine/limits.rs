@@ -10,7 +10,7 @@ use gossip_workshop::time::Instant;
 
 fn begin(text: &str) -> Box<dyn Engine> {
     let setup = scenario::read(text).expect("a scenario");
-    registry::begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"))
+    registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"))
 }
 
 fn second(second: u64) -> Instant {
@@ -25,7 +25,7 @@ fn run(seconds: u64, text: &str) -> Box<dyn Engine> {
 
 fn refusal(text: &str) -> String {
     let setup = scenario::read(&format!("gossip 1; nodes 4; {text}")).expect("a scenario");
-    let problems = registry::check(&setup).expect_err(text);
+    let problems = registry::BUILTIN.check(&setup).expect_err(text).problems;
     problems.into_iter().map(|problem| problem.message).collect()
 }
 
@@ -81,7 +81,7 @@ fn a_run_that_switches_anti_entropy_saves_as_a_valid_scenario() {
     for command in ["set anti-entropy true", "anti-entropy on", "set anti-entropy no"] {
         let run = run(2, &format!("gossip 1; nodes 4; at 1s {command}"));
         let written = scenario::write(&run.setup());
-        assert_eq!(registry::check(&scenario::read(&written).expect("a scenario")), Ok(()), "{written}");
+        assert_eq!(registry::BUILTIN.check(&scenario::read(&written).expect("a scenario")), Ok(()), "{written}");
     }
 }
 
@@ -117,7 +117,7 @@ fn a_branch_with_a_wrong_fork_time_can_still_be_entered() {
 #[ignore = "slow"]
 fn the_degree_of_a_random_topology_is_limited_in_large_clusters() {
     let many = scenario::read("gossip 1; nodes 20000; topology random 19999").expect("a scenario");
-    let problems = registry::check(&many).expect_err("four hundred million roads");
+    let problems = registry::BUILTIN.check(&many).expect_err("four hundred million roads").problems;
     assert!(problems[0].message.contains("from 1 to 100 for 20000 nodes"), "{problems:?}");
     // The worst case: picking all 999 neighbors by rejection sampling draws each about seven times.
     let all = begin("gossip 1; nodes 1000; topology random 999");

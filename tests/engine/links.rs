@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 const SECOND: u64 = 1_000_000;
 
 fn run(statements: &str, micros: u64) -> Box<dyn Engine> {
-    let mut run = registry::begin(&scenario::read(&format!("gossip 7; {statements}")).unwrap()).unwrap();
+    let mut run = registry::BUILTIN.begin(&scenario::read(&format!("gossip 7; {statements}")).unwrap()).unwrap();
     run.advance(Instant::from_micros(micros), u64::MAX);
     run
 }
@@ -93,7 +93,7 @@ fn a_drop_fails_one_push_of_a_round_and_leaves_the_others() {
         live.advance(Instant::from_micros(5 * SECOND), u64::MAX);
         assert_eq!(sent(&*live, "push", 5 * SECOND), expected, "seed {seed}");
 
-        let mut reopened = registry::begin(&scenario::read(&scenario::write(&live.setup())).unwrap()).unwrap();
+        let mut reopened = registry::BUILTIN.begin(&scenario::read(&scenario::write(&live.setup())).unwrap()).unwrap();
         reopened.advance(live.now(), u64::MAX);
         assert_eq!(reopened.digest(), live.digest());
     }

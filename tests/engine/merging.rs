@@ -45,7 +45,8 @@ fn value(run: &dyn Engine, node: u32) -> String {
 #[track_caller]
 fn agreed(rule: &[(&str, &str)], commands: &[&str]) -> Vec<String> {
     let agreed = PROTOCOLS.map(|(protocol, knobs)| {
-        let mut run = registry::begin(&setup(protocol, &[knobs, rule].concat(), commands)).expect("a set-up that runs");
+        let mut run =
+            registry::BUILTIN.begin(&setup(protocol, &[knobs, rule].concat(), commands)).expect("a set-up that runs");
         run.advance(second(120), u64::MAX);
         let values: Vec<_> = (1..=NODES).map(|node| value(&*run, node)).collect();
         assert!(values.iter().all(|value| *value == values[0]), "{protocol}: {values:?}");
@@ -113,7 +114,8 @@ fn a_writer_that_has_read_the_siblings_resolves_them() {
 #[test]
 fn remove_is_refused_if_the_merge_rule_does_not_support_it() {
     let refusal = |protocol, knobs: &[(&str, &str)]| {
-        let problems = registry::begin(&setup(protocol, knobs, &["1s remove 1"])).err().expect("a refusal");
+        let problems =
+            registry::BUILTIN.begin(&setup(protocol, knobs, &["1s remove 1"])).err().expect("a refusal").problems;
         problems[0].message.clone()
     };
     assert!(refusal("rumor", &[]).contains("“newest”"));
@@ -147,8 +149,8 @@ fn deleted_data_reappears_if_a_node_restarts_after_the_grace_period() {
 fn the_log_shows_when_a_tombstone_is_purged() {
     let knobs = [("mode", "push-pull"), ("merge", "tombstones"), ("grace", "30s")];
     let setup = setup("rumor", &knobs, &["1s inject 3", "21s remove 3"]);
-    assert_eq!(registry::check(&setup), Ok(()), "a form asks first");
-    let mut run = registry::begin(&setup).expect("it runs");
+    assert_eq!(registry::BUILTIN.check(&setup), Ok(()), "a form asks first");
+    let mut run = registry::BUILTIN.begin(&setup).expect("it runs");
     run.advance(second(60), u64::MAX);
     let told = run.log(0, 10_000).into_iter().filter(|line| line.kind == "forgot");
     let told: Vec<_> = told.map(|line| (line.text, line.at_us > 51e6)).collect();
@@ -159,7 +161,7 @@ fn the_log_shows_when_a_tombstone_is_purged() {
 #[test]
 fn the_log_shows_a_removal_as_a_removal() {
     let log = |rule: &str, commands: &[&str]| {
-        let mut run = registry::begin(&setup("anti-entropy", &[("merge", rule)], commands)).expect("it runs");
+        let mut run = registry::BUILTIN.begin(&setup("anti-entropy", &[("merge", rule)], commands)).expect("it runs");
         run.advance(second(20), u64::MAX);
         Vec::from_iter(run.log(0, 10_000).into_iter().map(|line| line.text)).join("\n")
     };
@@ -219,7 +221,7 @@ fn update_contents_do_not_affect_spreading() {
 
 /// Runs `commands` under the merge rule `rule` for 30 s.
 fn merged(protocol: &str, knobs: &[(&str, &str)], rule: &str, commands: &[&str]) -> Box<dyn Engine> {
-    let mut run = registry::begin(&setup(protocol, &[knobs, &[("merge", rule)]].concat(), commands)).unwrap();
+    let mut run = registry::BUILTIN.begin(&setup(protocol, &[knobs, &[("merge", rule)]].concat(), commands)).unwrap();
     run.seek(second(30));
     run
 }

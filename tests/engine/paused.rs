@@ -19,7 +19,7 @@ fn at(seconds: u64) -> Instant {
 
 fn run(text: &str, seconds: u64) -> Box<dyn Engine> {
     let setup = scenario::read(&format!("gossip {VERSION}; {text}")).unwrap();
-    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
     run.advance(at(seconds), u64::MAX);
     run
 }
@@ -71,7 +71,7 @@ fn no_command_of_any_protocol_has_an_effect_on_a_paused_node() {
         let forms = own.flat_map(|verb| ["1", "1 via 2", "3 at 1"].map(|nodes| format!("{verb} {nodes}")));
         let base = format!("gossip {VERSION}; protocol {name}; nodes 6; at 1s kill 3; at 1s freeze 1; at 5s thaw 1");
         for command in forms.chain(["inject 1", "inject 1 tea", "remove 1"].map(String::from)) {
-            let begin = |text: &str| registry::begin(&scenario::read(text).ok()?).ok();
+            let begin = |text: &str| registry::BUILTIN.begin(&scenario::read(text).ok()?).ok();
             let (Some(mut with), Some(mut without)) = (begin(&format!("{base}; at 2s {command}")), begin(&base)) else {
                 continue;
             };

@@ -15,7 +15,7 @@ fn begin(program: &str, nodes: u32, commands: &[&str]) -> Box<dyn Engine> {
         program: program.into(),
         ..Setup::default()
     };
-    registry::begin(&setup).unwrap_or_else(|problems| panic!("{problems:?}"))
+    registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{problems:?}"))
 }
 
 fn after(seconds: u64, program: &str, nodes: u32, commands: &[&str]) -> Box<dyn Engine> {
@@ -80,7 +80,7 @@ fn an_invalid_program_is_refused_before_the_run_starts() {
             program: program.into(),
             ..Setup::default()
         };
-        registry::check(&setup).unwrap_err()[0].message.clone()
+        registry::BUILTIN.check(&setup).unwrap_err().problems[0].message.clone()
     };
     assert!(refusal("def on_write(key value): pass").starts_with("line 1: SyntaxError: "));
     assert!(refusal("def on_write(key, value): pass").contains("def on_message(sender, message):"));

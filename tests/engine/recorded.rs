@@ -16,7 +16,7 @@ fn setup(program: &str, commands: &[&str]) -> Setup {
 }
 
 fn begin(setup: &Setup) -> Box<dyn Engine> {
-    registry::begin(setup).unwrap_or_else(|problems| panic!("{problems:?}"))
+    registry::BUILTIN.begin(setup).unwrap_or_else(|problems| panic!("{problems:?}"))
 }
 
 fn millis(millis: u64) -> Instant {
@@ -72,7 +72,7 @@ fn a_recording_rejects_commands_and_malformed_lines() {
     assert!(["inject 1", "kill 2", "set loss 10%"].iter().all(|command| run.command(command).is_err()));
     for wrong in ["hello", "5 1 dances", "5 0 does", "5 1 sends 2 0 24 1:0", "5 1 does dead:x"] {
         assert!(run.append(&setup(wrong, &[])).is_err(), "{wrong}");
-        assert!(registry::check(&setup(wrong, &[])).is_err(), "{wrong}");
+        assert!(registry::BUILTIN.check(&setup(wrong, &[])).is_err(), "{wrong}");
     }
     // These lines name nodes, updates and message kinds that do not exist.
     let strange = "5 1 sends 9 0 24\n6 1 sends 2 7 24\n7 1 does learned:9:1 dead:9\n8 9 does wrote:9:1\n\

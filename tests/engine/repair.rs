@@ -140,7 +140,7 @@ fn a_binary_merkle_tree_may_have_1024_leaves() {
 fn a_merkle_tree_with_too_many_leaves_is_refused() {
     let knobs = [("compare", "merkle"), ("merkle-fanout", "1024"), ("merkle-depth", "10")];
     let setup = Setup { protocol: "anti-entropy".into(), ..setup(2, 1, &knobs, &[]) };
-    let problems = gossip_workshop::registry::begin(&setup).err();
+    let problems = gossip_workshop::registry::BUILTIN.begin(&setup).err();
     assert!(format!("{problems:?}").contains("at most 2^20, not 1024^10"), "{problems:?}");
 }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 fn run(statements: &str, seconds: u64) -> Box<dyn Engine> {
     let setup = scenario::read(&format!("gossip 7; {statements}")).unwrap();
-    let mut run = registry::begin(&setup).unwrap();
+    let mut run = registry::BUILTIN.begin(&setup).unwrap();
     run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
     run
 }

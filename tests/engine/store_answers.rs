@@ -13,7 +13,8 @@ const STORES: [&str; 3] = ["cassandra", "dynamo", "riak"];
 const REMOVAL: &str = "dynamo; nodes 6; at 1s put 1 item tea; at 2s partition 1-3 | 4-6; at 10s take 1 item tea";
 
 fn at(seconds: f64, scenario: &str) -> ActionQuestion {
-    let mut run = registry::begin(&scenario::read(&format!("gossip {VERSION}; protocol {scenario}")).unwrap()).unwrap();
+    let mut run =
+        registry::BUILTIN.begin(&scenario::read(&format!("gossip {VERSION}; protocol {scenario}")).unwrap()).unwrap();
     run.advance(Instant::from_micros((seconds * 1e6) as u64), u64::MAX);
     run.reports().unwrap().questions().questions.remove(0)
 }

@@ -19,7 +19,7 @@ fn retold(story: &str) -> String {
     let until = opening.lines().find_map(|line| line.strip_prefix("Until ")?.strip_suffix('.'));
     let until = until.and_then(parse_duration).unwrap_or_else(|| panic!("a story says “Until TIME.”:\n{opening}"));
     let setup = scenario::read(scenario).unwrap_or_else(|problem| panic!("{problem:?}:\n{story}"));
-    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{problems:?}:\n{story}"));
+    let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{problems:?}:\n{story}"));
     run.advance(Instant::ZERO + until, u64::MAX);
     let told = run.log(0, usize::MAX).into_iter().filter(|line| !SMALL_TALK.contains(&line.kind));
     let log: String = told.map(|line| format!("{:7.3} s  {}\n", line.at_us / 1e6, line.text)).collect();

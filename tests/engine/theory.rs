@@ -371,7 +371,7 @@ fn the_curve_under_a_send_limit_is_the_mean_of_many_runs() {
         assert!(curve.mean.last().is_some_and(|last| *last > 0.95), "{}", curve.sentence);
         let mut shares = vec![Vec::new(); curve.mean.len()];
         for seed in 1..=seeds {
-            let mut run = registry::begin(&setup(seed)).unwrap();
+            let mut run = registry::BUILTIN.begin(&setup(seed)).unwrap();
             for (round, shares) in (0..).zip(&mut shares) {
                 run.advance(Instant::from_micros(round * 1_000_000 + 500_000), u64::MAX);
                 shares.push(f64::from(run.status().knows) / f64::from(nodes));

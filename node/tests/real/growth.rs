@@ -18,7 +18,7 @@ fn a_run_that_watches_real_nodes_refuses_add_node_with_the_reason() {
 
     let program = format!("since {}\nmessage push push news\n{write}\n", hello["at"]);
     let setup = Setup { protocol: "recorded".into(), nodes: "1".into(), seed: "1".into(), program, ..Setup::default() };
-    let mut run = registry::begin(&setup).unwrap();
+    let mut run = registry::BUILTIN.begin(&setup).unwrap();
     run.seek(Instant::from_micros(600_000_000));
     assert_eq!(run.status().knows, 1);
     let before = (run.digest(), run.setup());

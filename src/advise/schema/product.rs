@@ -94,7 +94,7 @@ impl Product {
     /// Returns the declaration of the protocol's setting `name`. Panics if there is no such setting.
     #[doc(alias = "setting")]
     pub fn knob(&self, name: &str) -> Knob {
-        let entry = registry::find(self.protocol).expect("products run on protocols that there are");
+        let entry = registry::BUILTIN.find(self.protocol).expect("products run on protocols that there are");
         entry.knobs().into_iter().find(|knob| knob.name == name).expect("products turn knobs that there are")
     }
 

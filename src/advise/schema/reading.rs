@@ -86,7 +86,7 @@ impl Reading {
 
     /// Returns the value of a setting in the selected memberlist profile, or `None` if it takes none from a profile.
     pub(crate) fn profile_value(&self, name: &str) -> Option<String> {
-        let entry = registry::find(self.product.protocol).ok()?;
+        let entry = registry::BUILTIN.find(self.product.protocol).ok()?;
         let mut setup = entry.default_setup();
         setup.knobs.extend(self.all_knobs(2).remove_entry("profile"));
         match entry.zeros(&setup).into_iter().find(|(knob, _)| knob.name == name)? {

@@ -28,8 +28,6 @@ const AFTER: [&str; 7] = ["delays_in", "digest", "scenario", "run", "runs", "sha
 pub struct SeedResult {
     pub seed: u32,
     pub outcome: Outcome,
-    /// The metric `limits_reached`.
-    pub limits: Option<f64>,
 }
 
 pub type Outcomes = Vec<SeedResult>;

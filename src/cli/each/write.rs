@@ -9,7 +9,7 @@ use crate::cli::progress;
 use crate::cli::report::{delays_in, digest};
 use crate::knob::Problem;
 use crate::lab::grid::Cell;
-use crate::lab::metrics::{LIMITS_REACHED, METRICS};
+use crate::lab::metrics::METRICS;
 use crate::settings::Setup;
 use crate::sim::scenario;
 use csv::Writer;
@@ -20,6 +20,9 @@ use std::sync::Mutex;
 
 /// Paths that refer to an open stream, even if it was redirected to a regular file.
 const STREAMS: [&str; 3] = ["/dev/stdout", "/dev/stderr", "/dev/fd"];
+
+/// How many metrics precede the columns in [`AFTER`]. The rest follow them, so that no column ever changes its position.
+const EARLY_METRICS: usize = 33;
 
 pub struct RunsFile<'a> {
     path: &'a Path,
@@ -119,10 +122,10 @@ impl<'a> RunsFile<'a> {
 
     fn header(&self, rows: &mut Writer<impl Write>) -> csv::Result<()> {
         let knobs = knobs(&self.cells[0]).map(|(name, _)| name.as_str());
-        let metrics = METRICS.iter().map(|metric| metric.name);
-        let metrics = metrics.chain(ERROR.into_iter().filter(|_| self.has_program));
-        // The newest metric comes last, so that the columns of earlier releases keep their positions.
-        let after = AFTER.into_iter().chain([LIMITS_REACHED.name]);
+        let names = Vec::from_iter(METRICS.iter().map(|metric| metric.name));
+        let (early, late) = names.split_at(EARLY_METRICS);
+        let metrics = early.iter().copied().chain(ERROR.into_iter().filter(|_| self.has_program));
+        let after = AFTER.iter().chain(late).copied();
         rows.write_record(BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(after))
     }
 
@@ -134,19 +137,20 @@ impl<'a> RunsFile<'a> {
         error: Option<&ProgramError>,
     ) -> csv::Result<()> {
         let Self { sweep, cells, first_seed, .. } = self;
-        let SeedResult { seed, outcome, limits } = *result;
+        let SeedResult { seed, outcome } = *result;
         let run = cell as u64 * (sweep.runs / cells.len() as u64) + (u64::from(seed) - first_seed) + 1;
         let values: Vec<_> = knobs(&cells[cell]).map(|(_, value)| value).collect();
         let setup = Setup { seed: seed.to_string(), ..cells[cell].setup.clone() };
         let measured = outcome.values.map(|value| value.map(|value| value.to_string()));
+        let (early, late) = measured.split_at(EARLY_METRICS);
         let error = error.map(|ProgramError { message, node, seconds, crashed_nodes }| {
             [crashed_nodes.to_string(), node.to_string(), seconds.to_string(), text_cell(message)]
         });
         let error = if self.has_program { &error.unwrap_or_default()[..] } else { &[] };
         rows.serialize((
-            (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, &measured[..], error),
+            (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, early, error),
             (delays_in(outcome.in_rounds), digest(outcome.digest), single_line_scenario(&setup)),
-            (run, sweep.runs, sweep.shards, digest(sweep.hash), limits.map(|count| count.to_string())),
+            (run, sweep.runs, sweep.shards, digest(sweep.hash), late),
         ))
     }
 }

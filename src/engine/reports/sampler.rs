@@ -8,8 +8,8 @@ use super::{Estimates, Truth, load, micros};
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Detector, Reading};
 use crate::time::{Duration, Instant};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::sync::Mutex;
 
 /// The number of samplers to cache, and so of gauges that can follow a run without starting over.
 const MAX_SAMPLERS: usize = 2;
@@ -35,10 +35,7 @@ pub(super) enum Source {
 
 /// The most recently used samplers of a run.
 #[derive(Default)]
-pub(in crate::engine) struct Samplers(
-    // Not a `RefCell`, which would keep `Run` from being `UnwindSafe`.
-    Mutex<Vec<Sampler>>,
-);
+pub(in crate::engine) struct Samplers(RefCell<Vec<Sampler>>);
 
 pub(super) struct Sampler {
     source: Source,
@@ -84,7 +81,7 @@ impl Samplers {
         period: Duration,
         present: &dyn World,
     ) -> Option<Sampler> {
-        let mut samplers = self.0.lock().expect("no earlier sampling panicked");
+        let mut samplers = self.0.borrow_mut();
         let index = samplers.iter().position(|sampler| sampler.source == *source)?;
         let sampler = samplers.remove(index);
         let overlaps = (sampler.since..=sampler.world.now()).contains(&since);
@@ -92,7 +89,7 @@ impl Samplers {
     }
 
     pub(super) fn put(&self, sampler: Sampler) {
-        let mut samplers = self.0.lock().expect("no earlier sampling panicked");
+        let mut samplers = self.0.borrow_mut();
         samplers.insert(0, sampler);
         samplers.truncate(MAX_SAMPLERS);
     }

@@ -51,7 +51,7 @@ impl Schedule {
         sizes.into_iter().try_for_each(|nodes| {
             let mut plan = Plan::new(nodes, 0, STARTER);
             self.fill(&mut plan);
-            registry::check(&plan.setup).map_err(|problems| source.problem(&problems[0].message))
+            registry::BUILTIN.check(&plan.setup).map_err(|error| source.problem(&error.problems[0].message))
         })
     }
 }
@@ -149,7 +149,7 @@ fn parse_schedule(scenario: &Yaml, nodes: u32, smallest: u32) -> Result<Schedule
     let topology = scenario.get("topology");
     let cluster = Schedule {
         topology: topology.map_or(Ok(""), Yaml::text)?.into(),
-        settings: knob_values(scenario.get("settings"), &registry::find("program")?.knobs())?,
+        settings: knob_values(scenario.get("settings"), &registry::BUILTIN.find("program")?.knobs())?,
         ..Schedule::default()
     };
     cluster.check([nodes, smallest], topology.unwrap_or(scenario))?;

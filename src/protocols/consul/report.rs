@@ -187,11 +187,7 @@ impl Reporter<Self> for Consul {
         node.server.as_ref().map_or(&[], |server| &server.marked_critical)
     }
 
-    fn lookup_result(&self, node: &Node) -> Option<LookupResult> {
-        Some(node.found.last()?.result())
-    }
-
-    fn lookup_result_for(&self, node: &Node, reply: &str) -> Option<LookupResult> {
+    fn lookup_result(&self, node: &Node, reply: &str) -> Option<LookupResult> {
         Some(node.found.iter().rfind(|found| found.in_words() == reply)?.result())
     }
 

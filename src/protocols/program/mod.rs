@@ -39,7 +39,6 @@ use monitor::{Halt, Monitor, Reason, Trigger};
 use port::{Port, Usage};
 use small_python::{Data, Fault, Memory, Program as Code};
 use std::cell::{Ref, RefCell, RefMut};
-use std::panic::AssertUnwindSafe;
 use std::rc::Rc;
 use storm::StormGuard;
 use tap::Tap;
@@ -68,9 +67,9 @@ pub struct Program {
     ids: Ids,
     /// Records the run and enforces its budgets. Present only while the program is being graded. Grading catches no
     /// panics, so unwind safety does not matter.
-    monitor: Option<Rc<AssertUnwindSafe<RefCell<Monitor>>>>,
+    monitor: Option<Rc<RefCell<Monitor>>>,
     /// Records handler calls for the line-by-line debugger. Present only in the debugger's replay.
-    tap: Option<Rc<AssertUnwindSafe<RefCell<Tap>>>>,
+    tap: Option<Rc<RefCell<Tap>>>,
 }
 
 /// The state of one node.
@@ -134,7 +133,7 @@ impl Protocol for Program {
         let code = read(source(settings))?;
         let interval = code.defines("on_tick").map(|_| settings.time(INTERVAL.name));
         let monitor = Budgets::new(settings).map(|budgets| Monitor::new(budgets, settings.nodes));
-        let monitor = monitor.map(|monitor| Rc::new(AssertUnwindSafe(monitor.into())));
+        let monitor = monitor.map(|monitor| Rc::new(monitor.into()));
         Ok(Self { code: code.into(), interval, nodes: settings.nodes, ids: Ids::new(settings), monitor, tap: None })
     }
 

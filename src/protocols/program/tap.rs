@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use small_python::{Data, Step, Trace};
 use std::cell::RefMut;
 use std::ops::Range;
-use std::panic::AssertUnwindSafe;
 use std::rc::Rc;
 
 /// How many consecutive steps of a call are returned in full.
@@ -92,7 +91,7 @@ pub(crate) struct TracedCall {
 
 impl Program {
     pub(crate) fn with_tap(&self, tap: Tap) -> Self {
-        Self { tap: Some(Rc::new(AssertUnwindSafe(tap.into()))), ..self.clone() }
+        Self { tap: Some(Rc::new(tap.into())), ..self.clone() }
     }
 
     /// Returns the tap of a replay.

@@ -7,7 +7,6 @@ use super::node_set::NodeSet;
 use crate::protocol::{NodeId, Range};
 use smallvec::{SmallVec, smallvec};
 use std::collections::VecDeque;
-use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::rc::{Rc, Weak};
 
 /// The number of hash slots.
@@ -188,10 +187,6 @@ const REMEMBERED: usize = 64;
 /// The references are weak, so that a node with a map of its own changes it in place.
 #[derive(Clone, Debug, Default)]
 pub struct Common(VecDeque<(Weak<Slots>, Change, Weak<Slots>)>);
-
-// The public `Commons` type must keep these auto traits. `Weak` lacks them, although it is as safe as `Rc`.
-impl UnwindSafe for Common {}
-impl RefUnwindSafe for Common {}
 
 impl Common {
     /// Applies `change` to one node's map, reusing a cached result if there is one.

@@ -194,8 +194,8 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().services(),)* }
             }
 
-            fn lookup_result_for(&self, node: &Node, reply: &str) -> Option<LookupResult> {
-                match self { $(Self::$name(one) => one.reporter().lookup_result_for(own!(Node::$name, node), reply),)* }
+            fn lookup_result(&self, node: &Node, reply: &str) -> Option<LookupResult> {
+                match self { $(Self::$name(one) => one.reporter().lookup_result(own!(Node::$name, node), reply),)* }
             }
 
             fn is_passing(&self, node: &Node, agent: NodeId) -> Option<bool> {
@@ -204,10 +204,6 @@ macro_rules! forward_reporter {
 
             fn marked_critical<'a>(&self, node: &'a Node) -> &'a [NodeId] {
                 match self { $(Self::$name(one) => one.reporter().marked_critical(own!(Node::$name, node)),)* }
-            }
-
-            fn lookup_result(&self, node: &Node) -> Option<LookupResult> {
-                match self { $(Self::$name(one) => one.reporter().lookup_result(own!(Node::$name, node)),)* }
             }
 
             fn lookup_reply(&self, message: &Message) -> Option<LookupResult> {

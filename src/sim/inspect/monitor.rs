@@ -3,18 +3,17 @@
 //! Unlike an [`Observer`], a monitor can read node state. It is cloned with the run, so each checkpoint and branch has
 //! its own.
 
-use crate::names::reply_links::ReplyLinks;
 use crate::observe::Observer;
-use crate::protocol::{NodeId, Note, Protocol};
+use crate::protocol::{CommandReply, CurrentCommand, NodeId, Note, Protocol};
 use crate::sim::Simulation;
 use crate::time::Instant;
 use std::any::Any;
 use std::borrow::Cow;
-use std::panic::{RefUnwindSafe, UnwindSafe};
+#[cfg(feature = "cli")]
 use std::rc::Rc;
 
 /// A read-only watcher of a run of type `S`.
-pub(crate) trait Monitor<S>: Any + UnwindSafe + RefUnwindSafe {
+pub(crate) trait Monitor<S>: Any {
     /// Called just before a command runs.
     fn before_command(&mut self, run: &S);
     /// Called after a command, or after a handler that reported an event or replied to a user. Returns `true` to be
@@ -32,8 +31,11 @@ pub(crate) struct Activity<'a> {
     /// Whether only the state of `node` can have changed. `false` after a command, or if a node has stopped.
     pub is_local: bool,
     pub notes: &'a [(NodeId, Note)],
-    pub replies: &'a [(NodeId, Rc<str>)],
-    pub links: &'a ReplyLinks,
+    pub replies: &'a [(NodeId, CommandReply)],
+    /// The command that a node has handled, if any.
+    pub command: CurrentCommand,
+    /// The nodes that were given the command. A node is listed once for each member that the command is about.
+    pub executors: &'a [NodeId],
     /// Returns the event that triggered the activity. A timer is identified by its label.
     pub input: &'a dyn Fn() -> Input<Cow<'a, str>>,
 }
@@ -81,8 +83,9 @@ pub(crate) struct LoggedReply {
 pub(in crate::sim) struct Monitoring<S> {
     monitor: Box<dyn Monitor<S>>,
     pub notes: Vec<(NodeId, Note)>,
-    pub replies: Vec<(NodeId, Rc<str>)>,
-    pub links: ReplyLinks,
+    pub replies: Vec<(NodeId, CommandReply)>,
+    pub command: CurrentCommand,
+    pub executors: Vec<NodeId>,
     pub has_node_stopped: bool,
     wants_every_handler: bool,
     /// Every reply so far, if `log_replies` was called. Clones of the run do not inherit the log.
@@ -96,7 +99,8 @@ impl<S: 'static> Monitoring<S> {
             monitor,
             notes: Vec::new(),
             replies: Vec::new(),
-            links: ReplyLinks::default(),
+            command: CurrentCommand::default(),
+            executors: Vec::new(),
             has_node_stopped: false,
             wants_every_handler,
             #[cfg(feature = "cli")]
@@ -164,12 +168,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Some(mut monitoring) = self.monitoring.take() else { return };
         #[cfg(feature = "cli")]
         if let Some(log) = &mut monitoring.reply_log {
-            for (node, text) in &monitoring.replies {
+            for (node, CommandReply { text, .. }) in &monitoring.replies {
                 log.push(LoggedReply { at: self.now, node: *node, text: text.clone(), commands_before: self.acted() });
             }
         }
-        let links = &std::mem::take(&mut monitoring.links);
-        let Monitoring { monitor, notes, replies, has_node_stopped, wants_every_handler, .. } = &mut *monitoring;
+        let command = std::mem::take(&mut monitoring.command);
+        let Monitoring { monitor, notes, replies, executors, has_node_stopped, wants_every_handler, .. } =
+            &mut *monitoring;
         let run = &*self;
         let input = || match input {
             Input::Message(Received::InFlight(slot)) => Input::Message(run.envelope_of(slot)),
@@ -179,9 +184,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             Input::Command(command) => Input::Command(command),
         };
         let is_local = !std::mem::take(has_node_stopped) && node != NodeId::NOBODY;
-        *wants_every_handler = monitor.observe(run, &Activity { node, is_local, notes, replies, links, input: &input });
+        let activity = Activity { node, is_local, notes, replies, command, executors, input: &input };
+        *wants_every_handler = monitor.observe(run, &activity);
         notes.clear();
         replies.clear();
+        executors.clear();
         self.monitoring = Some(monitoring);
     }
 

@@ -76,7 +76,7 @@ fn every_product_runs_and_is_advised_only_keys_that_it_has() {
         let reading = reading::read("", Some(product.name)).unwrap();
         let question = Question { reading: &reading, members: 100, place: &PLACES[2], pause: Duration::from_secs(1) };
         for change in question.changes() {
-            registry::check(&question.crash(Some(&change))).unwrap();
+            registry::BUILTIN.check(&question.crash(Some(&change))).unwrap();
             assert!(change.fixed || product.turnable().any(|(key, _)| key == change.key), "{change:?}");
         }
     }

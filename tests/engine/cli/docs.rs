@@ -1,7 +1,7 @@
 //! The manual's commands, scenarios and node limits are current.
 
 use super::Lab;
-use gossip_workshop::catalog::catalog;
+use gossip_workshop::catalog;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 
@@ -46,7 +46,7 @@ fn the_scenario_examples_run_and_every_command_is_documented() {
         lab.write("example.gossip", block);
         assert_eq!(lab.exits(0, "replay example.gossip --until 30s").1, "");
     }
-    let (page, catalog) = (SCENARIOS.replace("\\|", "|"), catalog());
+    let (page, catalog) = (SCENARIOS.replace("\\|", "|"), catalog::of_registry(&registry::BUILTIN));
     for command in &catalog.commands {
         assert!(page.contains(&format!("`{}`", command.label)), "{}", command.name);
     }
@@ -66,7 +66,7 @@ fn every_protocol_refuses_more_nodes_than_its_documented_limit() {
         let row = LIMITS.lines().find(|line| line.contains("Nodes: ") && line.contains(&format!("`{name}`")));
         let limit: u32 = row.expect(name).split('|').nth(3).unwrap().trim().replace(',', "").parse().unwrap();
         let setup = scenario::read(&format!("gossip 4; protocol {name}; nodes {}", limit + 1)).unwrap();
-        let message = registry::check(&setup).unwrap_err()[0].message.replace(',', "");
+        let message = registry::BUILTIN.check(&setup).unwrap_err().problems[0].message.replace(',', "");
         assert!(message.contains(&limit.to_string()), "{name}: {message}");
     }
 }

@@ -84,6 +84,3 @@ fn a_sweep_advises_a_higher_time_limit_only_where_it_can_help() {
         assert_eq!([out.contains("--cap"), err.contains("--cap")], [can_help; 2], "{arguments}: {err}");
     }
 }
-
-/// The length is part of a released type, which `cargo xtask semver` does not check.
-const _: gossip_workshop::lab::metrics::Values = [None; 33];

@@ -22,7 +22,7 @@ fn names_are_saved_as_format_8_and_leave_the_digest_alone() {
     assert_eq!(named.topology, read(&line_of(&["Ann", "Bob Lee", "Zoë"])).unwrap().named_topology);
     let plain = Registry::builtin().with_setting(&named, "topology", "lists 1:2 2:1,3 3:2").unwrap();
     assert!(scenario::write(&plain).starts_with("gossip 1\n"));
-    let [mut named, mut plain] = [named, plain].map(|setup| registry::begin(&setup).unwrap());
+    let [mut named, mut plain] = [named, plain].map(|setup| registry::BUILTIN.begin(&setup).unwrap());
     assert_eq!(scenario::write(&named.setup()), SAVED);
     for run in [&mut named, &mut plain] {
         run.advance(Instant::from_micros(20_000_000), u64::MAX);
@@ -31,7 +31,7 @@ fn names_are_saved_as_format_8_and_leave_the_digest_alone() {
     assert_eq!(named.digest(), plain.digest());
     let grown = scenario::write(&named.setup());
     assert!(grown.starts_with(SAVED), "{grown}");
-    registry::check(&scenario::read(&grown).unwrap()).unwrap();
+    registry::BUILTIN.check(&scenario::read(&grown).unwrap()).unwrap();
 }
 
 #[test]

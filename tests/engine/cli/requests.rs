@@ -11,7 +11,7 @@ use gossip_workshop::time::Instant;
 /// Returns the time in seconds and the result of each action.
 fn results(scenario: &str, seconds: u64) -> Vec<(f64, Option<StoryResult>)> {
     let setup = scenario::read(&format!("gossip {VERSION}; {scenario}")).unwrap();
-    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"));
+    let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"));
     run.seek(Instant::from_micros(seconds * 1_000_000));
     let story = run.reports().unwrap().story();
     let actions = story.lines.iter().filter(|line| line.action().is_some());

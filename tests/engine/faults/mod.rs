@@ -97,7 +97,7 @@ fn report(seed: u64, failure: TestError<Storm>) -> ! {
 impl Storm {
     fn run(&self) -> Result<(), TestCaseError> {
         let mut run =
-            registry::begin(&self.setup()).map_err(|problems| TestCaseError::fail(format!("{problems:?}")))?;
+            registry::BUILTIN.begin(&self.setup()).map_err(|problems| TestCaseError::fail(format!("{problems:?}")))?;
         let mut guard = Guard::new(self);
         for (second, command) in self.commands() {
             let at = Instant::from_micros(second * 1_000_000);
@@ -108,7 +108,8 @@ impl Storm {
         }
         self.agree(&mut *run, &mut guard)?;
         let text = scenario::write(&run.setup());
-        let mut again = registry::begin(&scenario::read(&text).expect("what is written reads")).expect("it ran before");
+        let mut again =
+            registry::BUILTIN.begin(&scenario::read(&text).expect("what is written reads")).expect("it ran before");
         again.advance(run.now(), u64::MAX);
         prop_assert_eq!(again.digest(), run.digest(), "the replay is another run");
         Ok(())
@@ -160,7 +161,7 @@ fn all_same<T: PartialEq>(things: &[T]) -> bool {
 
 /// Checks, in each of the first 20 seconds, that the count of nodes with the watched update matches the nodes' state.
 fn counts_what_nodes_say(scenario: &str) {
-    let mut run = registry::begin(&scenario::read(scenario).expect("a scenario")).expect("a set-up that runs");
+    let mut run = registry::BUILTIN.begin(&scenario::read(scenario).expect("a scenario")).expect("a set-up that runs");
     for second in 0..20 {
         run.advance(Instant::from_micros(second * 1_000_000), u64::MAX);
         let both = bits::UP | bits::KNOWS;
@@ -199,7 +200,7 @@ fn a_corrupted_version_hides_other_keys_of_the_writer_from_digests() {
              set budget 2; set keys 4; set merge union; set order scuttle-breadth; set preload true; \
              at 2s partition 1 | 2-10; at 6s corrupt 3; at 7s inject all; at 8s cut 1-6 > 7-10; at 9s inject all; at 17s heal"
         );
-        let mut run = registry::begin(&scenario::read(&text).expect("a scenario")).expect("a set-up that runs");
+        let mut run = registry::BUILTIN.begin(&scenario::read(&text).expect("a scenario")).expect("a set-up that runs");
         run.advance(Instant::from_micros(400_000_000), u64::MAX);
         let facts = (1..=10).flat_map(|node| run.inspect(NodeId::new(node)).expect("a node").facts);
         all_same(&facts.filter(|(name, _)| name == "Value").collect::<Vec<_>>())

@@ -71,7 +71,7 @@ impl Storm {
 
     /// Returns whether the protocol has a failure detector.
     fn believes(&self) -> bool {
-        registry::begin(&self.setup()).expect("a storm that can begin").status().believes
+        registry::BUILTIN.begin(&self.setup()).expect("a storm that can begin").status().believes
     }
 
     /// Returns whether the protocol's state survives a crash. Replicas are on disk, but membership is only in memory.
@@ -121,7 +121,7 @@ impl Storm {
     /// after the last rolling restart, which takes 6 s.
     pub fn commands(&self) -> Vec<(u64, String)> {
         let calm = self.faults.len() as u64 + 8;
-        let entry = registry::find(self.protocol).expect("a protocol of the registry");
+        let entry = registry::BUILTIN.find(self.protocol).expect("a protocol of the registry");
         let word = entry.info.deeds.iter().find(|deed| INTRODUCE.contains(&deed.name));
         // A Riak node whose join failed forms its own cluster, which members of another cluster may not join.
         let has_joined = |node: &u32| self.faults.iter().any(|fault| fault.starts_with(&format!("join {node} ")));
@@ -145,12 +145,12 @@ impl Storm {
             &mut self.faults,
             ["restart 1", "add-node"].repeat(2).into_iter().map(String::from).collect(),
         );
-        registry::check(&self.setup()).ok()?;
+        registry::BUILTIN.check(&self.setup()).ok()?;
         for (index, fault) in faults.iter().enumerate() {
             let additions_left = 2 - 3 * index / faults.len();
             let position = self.faults.len() - 2 * additions_left;
             self.faults.insert(position, fault.clone());
-            if registry::check(&self.setup()).is_err() {
+            if registry::BUILTIN.check(&self.setup()).is_err() {
                 self.faults.remove(position);
             }
         }
@@ -286,7 +286,7 @@ fn spread(protocol: &'static str) -> BoxedStrategy<(&'static str, Knobs)> {
 
 /// Generates one command: a network, process, machine or message fault, a write, or an operator's command.
 fn fault(nodes: u32, protocol: &'static str, clock: &'static str, removes: bool) -> BoxedStrategy<String> {
-    let deeds = registry::find(protocol).expect("a protocol of the registry").info.deeds;
+    let deeds = registry::BUILTIN.find(protocol).expect("a protocol of the registry").info.deeds;
     let numbers = (1..=nodes, 1..=nodes, 2..=nodes, 0..90u32);
     let drawn = numbers.prop_flat_map(move |(a, b, split, percent)| {
         let (left, right) = (format!("1-{}", split - 1), format!("{split}-{nodes}"));

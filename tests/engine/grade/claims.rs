@@ -238,7 +238,7 @@ struct Replay {
 impl Replay {
     fn new(result: &TestResult) -> Self {
         let failure = result.failure.clone().expect("a failed test");
-        let mut engine = registry::begin(&scenario::read(&failure.scenario).unwrap()).unwrap();
+        let mut engine = registry::BUILTIN.begin(&scenario::read(&failure.scenario).unwrap()).unwrap();
         let late = values("The update #, written at #, did not reach node # within # ms.#", &failure.says);
         let checked = values("At #, #", &failure.says).map(|v| micros(v[0]));
         let end = late.map(|v| micros(v[1]) + number(v[3]) * 1e3).or(checked).unwrap_or(failure.at);

@@ -118,7 +118,7 @@ fn a_failure_is_shrunk_and_its_replay_shows_it() {
     ] {
         let failure = assert_explains(test, &starter, cause);
         assert_eq!(failure.nodes, 2);
-        let mut replay = registry::begin(&scenario::read(&failure.scenario).unwrap()).unwrap();
+        let mut replay = registry::BUILTIN.begin(&scenario::read(&failure.scenario).unwrap()).unwrap();
         replay.advance(Instant::from_micros(300_000_000), u64::MAX);
         let is_at_cause = |line: &LogLine| line.at_us == failure.at && line.node.number() == failure.node;
         assert!(replay.log(0, usize::MAX).iter().any(is_at_cause), "{test}");
@@ -133,7 +133,7 @@ fn a_storm_stops_the_test_and_grows_in_its_replay_until_nodes_crash() {
     let storm = result("anti-entropy", "partition", include_str!("../../fixtures/cases/programs/wrong-storm-a.py"), 20);
     let failure = storm.failure.unwrap();
     assert_eq!((storm.skipped, failure.nodes), (19, 4));
-    let mut replay = registry::begin(&scenario::read(&failure.scenario).unwrap()).unwrap();
+    let mut replay = registry::BUILTIN.begin(&scenario::read(&failure.scenario).unwrap()).unwrap();
     let [before, during, _] = [storm.onset.unwrap(), failure.at, 5e6].map(|at| {
         assert!(replay.advance(Instant::from_micros(at as u64), 200_000) < 200_000);
         replay.status().in_flight

@@ -130,7 +130,7 @@ fn each_protocol_declares_what_it_does_with_a_topology() {
     for entry in Registry::builtin().entries() {
         let digest = |shape| {
             let text = format!("protocol {}; nodes 6; topology {shape}; at 0s inject 1", entry.info.name);
-            registry::check(&setup(&text)).ok().map(|()| run(&text, 10).digest())
+            registry::BUILTIN.check(&setup(&text)).ok().map(|()| run(&text, 10).digest())
         };
         let found = match digest("line") {
             None => TopologyUse::Refused,

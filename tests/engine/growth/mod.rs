@@ -27,7 +27,7 @@ fn at(seconds: u64) -> Instant {
 }
 
 fn run(text: &str, seconds: u64) -> Box<dyn Engine> {
-    let mut run = registry::begin(&setup(text)).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    let mut run = registry::BUILTIN.begin(&setup(text)).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
     run.advance(at(seconds), u64::MAX);
     run
 }

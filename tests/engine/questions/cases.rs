@@ -273,7 +273,7 @@ fn a_branch_has_its_own_questions() {
     run.seek(micros(2e6));
     run.command("freeze 5").unwrap();
     run.advance(micros(30e6), u64::MAX);
-    let mut link = registry::begin(&run.setup()).unwrap();
+    let mut link = registry::BUILTIN.begin(&run.setup()).unwrap();
     link.advance(micros(30e6), u64::MAX);
     assert_eq!(report(&*run), report(&*link));
     assert_eq!(report(&*run).questions[1].waiting, Some(Waiting::Resume));

@@ -21,7 +21,7 @@ use gossip_workshop::time::Instant;
 
 fn begin(scenario: &str) -> Box<dyn Engine> {
     let setup = scenario::read(&format!("gossip {VERSION}; {scenario}")).unwrap();
-    registry::begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"))
+    registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"))
 }
 
 fn report(run: &dyn Engine) -> Questions {

@@ -59,10 +59,11 @@ fn check_with_lab(run: &dyn Engine, question: &ActionQuestion) -> bool {
     };
     let Some(end) = question.end else { return false };
     let (plan, mut seeds) = (Plan { until: Some(until), ..Plan::default() }, setup.seed.parse().into_iter());
-    registry::trials(&setup, plan, &mut seeds, &mut |_, outcome| {
-        assert!(outcome.ending != Ending::Cap && outcome.at == micros(end), "{} but {question:?}", outcome.at);
-    })
-    .unwrap();
+    registry::BUILTIN
+        .trials(&setup, plan, &mut seeds, &mut |_, outcome| {
+            assert!(outcome.ending != Ending::Cap && outcome.at == micros(end), "{} but {question:?}", outcome.at);
+        })
+        .unwrap();
     true
 }
 
@@ -94,7 +95,7 @@ fn play(protocol: &str, seed: u32) -> usize {
 
 /// Asserts that the questions are the same when the run is reopened from its setup, and after rewinding.
 fn check_other_paths(run: &dyn Engine, seen: &[(Instant, Questions)]) {
-    let (mut link, now, last) = (registry::begin(&run.setup()).unwrap(), run.now(), report(run));
+    let (mut link, now, last) = (registry::BUILTIN.begin(&run.setup()).unwrap(), run.now(), report(run));
     link.advance(now, u64::MAX);
     assert_eq!(link.digest(), run.digest());
     assert_eq!(report(&*link), last);

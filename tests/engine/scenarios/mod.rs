@@ -70,7 +70,7 @@ fn no_scenario_breaks_anything_or_takes_long() {
 #[test]
 fn time_advances_under_a_fast_clock() {
     let text = "gossip 1; protocol rumor; nodes 4; seed 1; set clock poisson; set interval 1ms; at 0s drift all +5%";
-    let mut run = registry::begin(&scenario::read(text).expect("a scenario")).expect("a set-up that runs");
+    let mut run = registry::BUILTIN.begin(&scenario::read(text).expect("a scenario")).expect("a set-up that runs");
     let end = Instant::ZERO + Duration::from_secs(2);
     run.advance(end, 100_000);
     assert_eq!(run.now(), end);
@@ -81,7 +81,7 @@ fn time_advances_under_a_fast_clock() {
 fn messages_that_wait_to_be_discarded_are_counted() {
     let text = "gossip 6; protocol redis; nodes 6; seed 3517886510; set latency lognormal(3.954107s,3.2661202049474634)
         at 21us set loss 0.22559871923813718; at 3.457091s rolling 3-5 4 2s 0ms; at 5s meet all via 3";
-    let mut run = registry::begin(&scenario::read(text).expect("a scenario")).expect("a valid setup");
+    let mut run = registry::BUILTIN.begin(&scenario::read(text).expect("a scenario")).expect("a valid setup");
     run.advance(Instant::ZERO + Duration::from_secs(5), u64::MAX);
     assert_eq!(run.audit(), Ok(()));
 }
@@ -147,10 +147,10 @@ impl Scenario {
         let mut turn = |change: &dyn Fn(&mut Setup)| {
             let mut changed = setup.clone();
             change(&mut changed);
-            match registry::check(&changed) {
+            match registry::BUILTIN.check(&changed) {
                 Ok(()) => setup = changed,
-                Err(problems) => {
-                    assert!(problems.iter().all(|problem| problem.message.ends_with(['.', '?'])), "{problems:?}")
+                Err(error) => {
+                    assert!(error.problems.iter().all(|problem| problem.message.ends_with(['.', '?'])), "{error:?}")
                 }
             }
         };
@@ -172,7 +172,7 @@ impl Scenario {
     /// action.
     fn play(&self) -> Result<(Duration, usize), TestCaseError> {
         let mut longest = (Duration::ZERO, 0);
-        let mut run = registry::begin(&self.setup()).expect("a set-up that was checked");
+        let mut run = registry::BUILTIN.begin(&self.setup()).expect("a set-up that was checked");
         for (place, action) in self.visit.iter().enumerate() {
             let took = action.act(&mut *run).max(time(|| query_like_the_page(&*run)));
             longest = longest.max((took, place));
@@ -183,7 +183,7 @@ impl Scenario {
         let text = scenario::write(&run.setup());
         let setup = scenario::read(&text).map_err(|problem| TestCaseError::fail(format!("{problem}\n{text}")))?;
         let mut again =
-            registry::begin(&setup).map_err(|problems| TestCaseError::fail(format!("{problems:?}\n{text}")))?;
+            registry::BUILTIN.begin(&setup).map_err(|problems| TestCaseError::fail(format!("{problems:?}\n{text}")))?;
         again.advance(run.now(), u64::MAX);
         prop_assert_eq!(again.digest(), run.digest(), "the replay is another run\n{}", text);
         Ok(longest)

@@ -31,7 +31,7 @@ use gossip_workshop::sim::scenario::{self, VERSION};
 
 fn begin(scenario: &str) -> Box<dyn Engine> {
     let setup = scenario::read(&format!("gossip {VERSION}; {scenario}")).unwrap();
-    registry::begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"))
+    registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"))
 }
 
 fn story(run: &dyn Engine) -> Story {

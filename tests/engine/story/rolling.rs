@@ -62,7 +62,7 @@ fn run_follows_the_question_past_the_last_restart() {
 /// Returns the number of nodes on each line of false deaths. The format is that of [`output`].
 fn false_deaths(statements: &str, seconds: u64) -> Vec<u32> {
     let setup = scenario::read(&format!("gossip 7; {statements}")).unwrap();
-    let mut run = registry::begin(&setup).unwrap();
+    let mut run = registry::BUILTIN.begin(&setup).unwrap();
     run.seek(Instant::from_micros(seconds * 1_000_000));
     let counts = story(&*run).lines.into_iter().filter_map(|line| match line.event {
         StoryEvent::FalseDeath { nodes, .. } => Some(nodes.count),

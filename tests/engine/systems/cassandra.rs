@@ -32,16 +32,17 @@ fn measure<const N: usize>(setup: &Setup, runs: u32, until: f64, names: [&str; N
     let places = names.map(|name| METRICS.iter().position(|metric| metric.name == name).expect(name));
     let mut measured = names.map(|_| Vec::new());
     let plan = Plan { until: Some(Until::Time(seconds(until))), ..Plan::default() };
-    registry::trials(setup, plan, &mut (1..=runs), &mut |_, outcome| {
-        measured.iter_mut().zip(places).for_each(|(values, place)| values.extend(outcome.values[place]));
-    })
-    .unwrap_or_else(|problems| panic!("{problems:?}"));
+    registry::BUILTIN
+        .trials(setup, plan, &mut (1..=runs), &mut |_, outcome| {
+            measured.iter_mut().zip(places).for_each(|(values, place)| values.extend(outcome.values[place]));
+        })
+        .unwrap_or_else(|problems| panic!("{problems:?}"));
     measured.iter_mut().for_each(|values| values.sort_by(f64::total_cmp));
     measured
 }
 
 fn begin(setup: &Setup) -> Box<dyn Engine> {
-    registry::begin(setup).unwrap_or_else(|problems| panic!("{problems:?}"))
+    registry::BUILTIN.begin(setup).unwrap_or_else(|problems| panic!("{problems:?}"))
 }
 
 /// Returns the status of `subject` in the view of `observer`.

@@ -7,7 +7,7 @@ use gossip_workshop::sim::scenario::{self, VERSION};
 
 fn run_in_format(format: u32, text: &str, seconds: u64) -> Run {
     let setup = scenario::read(&format!("gossip {format}; protocol cassandra; {text}")).unwrap();
-    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
     advance(&mut run, seconds);
     run
 }

@@ -36,7 +36,7 @@ fn idle_traffic_matches_both_real_versions() {
 /// Pauses the last of eight nodes ten times, and returns each time the seconds until the first peer marks it down. As
 /// in the real trials, the node resumes once all peers have marked it down, and then runs for about 40 s.
 fn successive_pauses(version: &str, seed: u32) -> [f64; 10] {
-    let mut run = gossip_workshop::registry::begin(&cluster(version, 8, seed, &[])).expect("a valid setup");
+    let mut run = gossip_workshop::registry::BUILTIN.begin(&cluster(version, 8, seed, &[])).expect("a valid setup");
     advance(&mut run, 10);
     std::array::from_fn(|_| {
         let start = run.now();
@@ -74,7 +74,7 @@ fn wrongly_down(loss: u32) -> f64 {
     let mut samples = Vec::new();
     for seed in 1..=10 {
         let setup = cluster("5.0.9", 5, seed, &[&format!("10s set loss {loss}%")]);
-        let mut run = gossip_workshop::registry::begin(&setup).expect("a valid setup");
+        let mut run = gossip_workshop::registry::BUILTIN.begin(&setup).expect("a valid setup");
         for second in (15..310).step_by(10) {
             advance(&mut run, second);
             samples.push(100.0 * believes(&run, 5, Belief::Dead).len() as f64 / 20.0);

@@ -27,7 +27,7 @@ impl System {
 
     pub fn run(&self, nodes: u32, seed: u32, knobs: Knobs<'_>, commands: &[&str], seconds: u64) -> Run {
         let setup = self.setup(nodes, seed, knobs, commands);
-        let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{setup:?}: {problems:?}"));
+        let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{setup:?}: {problems:?}"));
         advance(&mut run, seconds);
         run
     }
@@ -87,7 +87,8 @@ pub fn on_loopback(knobs: &str) -> Vec<(&str, &str)> {
 fn measure_by(plan: Plan, setup: &Setup, runs: u32, name: &str) -> Vec<f64> {
     let place = METRICS.iter().position(|metric| metric.name == name).expect(name);
     let mut values = Vec::new();
-    registry::trials(setup, plan, &mut (1..=runs), &mut |_, outcome| values.extend(outcome.values[place]))
+    registry::BUILTIN
+        .trials(setup, plan, &mut (1..=runs), &mut |_, outcome| values.extend(outcome.values[place]))
         .unwrap_or_else(|problems| panic!("{problems:?}"));
     assert_eq!(values.len(), runs as usize, "{name} has no value in some runs");
     values.sort_by(f64::total_cmp);

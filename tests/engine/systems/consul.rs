@@ -116,7 +116,7 @@ fn without_a_quorum_registrations_wait_and_lookups_are_stale() {
 
 #[test]
 fn the_inspector_shows_a_stale_lookup_beside_the_actual_state() {
-    let mut run = registry::begin(&setup(16, 1, TWO, &["10s kill 5", "11s ask 7 2"])).expect("a run");
+    let mut run = registry::BUILTIN.begin(&setup(16, 1, TWO, &["10s kill 5", "11s ask 7 2"])).expect("a run");
     run.advance(Instant::from_micros(12_000_000), u64::MAX);
     let facts = run.inspect(NodeId::new(7)).expect("a node").facts;
     let fact = |label: &str| facts.iter().find(|(name, _)| name == label).expect("told").1.clone();

@@ -30,12 +30,13 @@ fn measure<const N: usize>(setup: &Setup, runs: u32, until: Option<u64>, names: 
     let until = until.map(|second| Until::Time(Instant::from_micros(second * 1_000_000)));
     let mut measured = names.map(|_| Vec::new());
     let places = names.map(|name| METRICS.iter().position(|metric| metric.name == name).expect(name));
-    registry::trials(setup, Plan { until, ..Plan::default() }, &mut (1..=runs), &mut |_, outcome| {
-        for (values, place) in measured.iter_mut().zip(places) {
-            values.extend(outcome.values[place]);
-        }
-    })
-    .unwrap_or_else(|problems| panic!("{problems:?}"));
+    registry::BUILTIN
+        .trials(setup, Plan { until, ..Plan::default() }, &mut (1..=runs), &mut |_, outcome| {
+            for (values, place) in measured.iter_mut().zip(places) {
+                values.extend(outcome.values[place]);
+            }
+        })
+        .unwrap_or_else(|problems| panic!("{problems:?}"));
     measured.iter_mut().for_each(|values| values.sort_by(f64::total_cmp));
     measured
 }

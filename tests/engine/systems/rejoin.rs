@@ -8,7 +8,7 @@ use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
 
 fn run(statements: &str, seconds: u64) -> Box<dyn Engine> {
-    let mut run = registry::begin(&scenario::read(&format!("gossip 6; {statements}")).unwrap()).unwrap();
+    let mut run = registry::BUILTIN.begin(&scenario::read(&format!("gossip 6; {statements}")).unwrap()).unwrap();
     run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
     run
 }

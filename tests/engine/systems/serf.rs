@@ -196,7 +196,7 @@ fn the_log_says_failed_for_serf_and_dead_for_memberlist() {
         let (nodes, seed) = ("10".to_string(), "1".to_string());
         let commands = vec!["5s kill 3".to_string()];
         let setup = Setup { protocol: protocol.into(), nodes, seed, commands, ..Setup::default() };
-        let mut run = registry::begin(&setup).expect("a run");
+        let mut run = registry::BUILTIN.begin(&setup).expect("a run");
         run.advance(Instant::from_micros(30_000_000), u64::MAX);
         let verdict = format!("declares node 3 {word}");
         assert!(run.log(0, usize::MAX).iter().any(|line| line.text.contains(&verdict)), "{protocol}");

@@ -7,7 +7,7 @@ use gossip_workshop::sim::scenario::{self, VERSION};
 
 fn run(text: &str, seconds: u64) -> Run {
     let setup = scenario::read(&format!("gossip {VERSION}; {text}")).unwrap();
-    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
     advance(&mut run, seconds);
     run
 }

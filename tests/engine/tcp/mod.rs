@@ -14,7 +14,7 @@ use gossip_workshop::time::Instant;
 
 /// Runs scenario statements on the current model.
 fn run(statements: &str, seconds: f64) -> Box<dyn Engine> {
-    let mut run = registry::begin(&scenario::read(&format!("gossip 6; {statements}")).unwrap()).unwrap();
+    let mut run = registry::BUILTIN.begin(&scenario::read(&format!("gossip 6; {statements}")).unwrap()).unwrap();
     run_to(&mut *run, seconds);
     run
 }

@@ -44,7 +44,7 @@ fn a_crash_that_no_live_node_watches_is_never_detected() {
     let outcome = |commands: &str, until| {
         let ring = setup(&format!("protocol heartbeat; nodes 8; topology ring; {commands}"));
         let (plan, mut outcomes) = (Plan { until, cap: Some(Duration::from_secs(60)), ..Plan::default() }, Vec::new());
-        registry::trials(&ring, plan, &mut (1..2), &mut |_, outcome| outcomes.push(outcome)).unwrap();
+        registry::BUILTIN.trials(&ring, plan, &mut (1..2), &mut |_, outcome| outcomes.push(outcome)).unwrap();
         outcomes[0]
     };
     let missed = outcome("at 10s kill 3-5", Some(Until::Detected));

@@ -12,7 +12,7 @@ use gossip_workshop::time::Instant;
 const STORM_DURATION_US: u64 = 120_000_000;
 
 fn declared(protocol: &str) -> RollingRestart {
-    registry::find(protocol).unwrap().rolling_restart.unwrap()
+    registry::BUILTIN.find(protocol).unwrap().rolling_restart.unwrap()
 }
 
 /// Returns a protocol's storm preset, with `gap` microseconds between restarts.
@@ -28,10 +28,11 @@ fn preset(protocol: &str, gap: u64) -> Setup {
 fn false_positives(setup: &Setup, seeds: u32, until: u64) -> Vec<f64> {
     let plan = Plan { until: Some(Until::Time(Instant::from_micros(until))), ..Plan::default() };
     let mut counts = Vec::new();
-    registry::trials(setup, plan, &mut (1..=seeds), &mut |_, outcome| {
-        counts.push(outcome.metric("false_positives").unwrap());
-    })
-    .unwrap();
+    registry::BUILTIN
+        .trials(setup, plan, &mut (1..=seeds), &mut |_, outcome| {
+            counts.push(outcome.metric("false_positives").unwrap());
+        })
+        .unwrap();
     counts
 }
 

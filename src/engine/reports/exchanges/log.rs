@@ -10,9 +10,9 @@ use crate::observe::event::{Delivery, Event, Kind};
 use crate::report::{ExchangeContent, ExchangeStep};
 use crate::sim::inspect::exchanges::ExchangeSteps;
 use crate::time::Instant;
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use std::sync::Mutex;
 
 /// The number of events to replay before the trace is drained, which bounds its memory.
 const SLICE_EVENTS: u64 = 512;
@@ -20,23 +20,9 @@ const SLICE_EVENTS: u64 = 512;
 const KEPT: usize = 4 * MAX_RECENT;
 
 /// The log of anti-entropy exchanges that a run keeps between queries.
-#[derive(Default)]
-pub(in crate::engine) struct KeptLog(
-    // Not a `RefCell`, which would keep `Run` from being `UnwindSafe`.
-    Mutex<Option<Log>>,
-);
+pub(in crate::engine) type KeptLog = Cell<Option<Log>>;
 
-impl KeptLog {
-    pub(super) fn take(&self) -> Option<Log> {
-        self.0.lock().expect("no earlier replay panicked").take()
-    }
-
-    pub(super) fn put(&self, log: Log) {
-        *self.0.lock().expect("no earlier replay panicked") = Some(log);
-    }
-}
-
-pub(super) struct Log {
+pub(in crate::engine) struct Log {
     world: Box<dyn World>,
     /// The start of the period covered: the log has every exchange that had not ended before this time.
     start: Instant,

@@ -149,7 +149,7 @@ impl Reports<'_> {
         let mut log = kept.unwrap_or_else(|| Log::new(start, (self.checkpoint)(self.lead_in(start).max(limit))));
         log.catch_up(self.present);
         let exchanges = log.select(micros(since));
-        self.replays.exchanges.put(log);
+        self.replays.exchanges.set(Some(log));
         exchanges
     }
 

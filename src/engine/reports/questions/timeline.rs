@@ -235,10 +235,10 @@ impl Timeline {
     }
 
     fn update(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
-        let is_for_earlier_command = |text| matches!(activity.links.command_of(text), Some(CommandId(Some(command))) if command + 1 < world.acted());
-        let replies = activity.replies.iter().filter(|(_, text)| !is_for_earlier_command(text));
-        for (node, text) in replies.take(MAX_REPLIES - self.replies.len()) {
-            self.replies.push(Reply { at: micros(world.now()), node: *node, text: text.to_string() });
+        let is_earlier = |CommandId(command)| command.is_some_and(|command| command + 1 < world.acted());
+        let replies = activity.replies.iter().filter(|(_, reply)| !reply.command.is_some_and(is_earlier));
+        for (node, reply) in replies.take(MAX_REPLIES - self.replies.len()) {
+            self.replies.push(Reply { at: micros(world.now()), node: *node, text: reply.text.to_string() });
         }
         if self.before.is_some() {
             self.survey_cluster(world);

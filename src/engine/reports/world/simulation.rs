@@ -346,7 +346,7 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
     }
 
     fn lookup_result(&self, node: NodeId, reply: &str) -> Option<LookupResult> {
-        self.protocol().reporter().lookup_result_for(self.node(node), reply)
+        self.protocol().reporter().lookup_result(self.node(node), reply)
     }
 
     fn lookup_replies(&self) -> Vec<LookupResult> {

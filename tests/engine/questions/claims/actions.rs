@@ -16,7 +16,7 @@ pub fn pick<T: Clone>(dice: &mut Dice, choices: &[T]) -> Option<T> {
 pub fn start(protocol: &str, seed: u32, dice: &mut Dice) -> Cluster {
     let mesh = format!("protocol {protocol}; nodes {}; seed {seed}", 6 + dice.below(2));
     let shaped = format!("{mesh}; topology {}", TOPOLOGIES[seed as usize % TOPOLOGIES.len()]);
-    let is_valid = registry::check(&scenario::read(&format!("gossip {VERSION}; {shaped}")).unwrap()).is_ok();
+    let is_valid = registry::BUILTIN.check(&scenario::read(&format!("gossip {VERSION}; {shaped}")).unwrap()).is_ok();
     Cluster::new(if is_valid { &shaped } else { &mesh })
 }
 

@@ -45,7 +45,7 @@ impl Cluster {
         if setup.protocol == "program" && setup.seed.ends_with(['0', '2', '4', '6', '8']) {
             setup.program = STARTER.replace("    pass ", "    push(known) ");
         }
-        Self::of(registry::begin(&setup).unwrap(), settings, Vec::new())
+        Self::of(registry::BUILTIN.begin(&setup).unwrap(), settings, Vec::new())
     }
 
     fn of(run: Box<dyn Engine>, settings: &str, commands: Vec<(Instant, String)>) -> Self {
@@ -66,7 +66,7 @@ impl Cluster {
     }
 
     pub fn fork_at(&self, at: Instant) -> Self {
-        let mut run = registry::begin(&self.run.setup()).unwrap();
+        let mut run = registry::BUILTIN.begin(&self.run.setup()).unwrap();
         run.advance(at, u64::MAX);
         Self::of(run, &self.settings, self.commands.clone())
     }

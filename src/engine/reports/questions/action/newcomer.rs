@@ -71,7 +71,8 @@ impl Newcomer {
 fn commit_in(world: &dyn World, activity: &Activity<'_>) -> Option<JoinCommit> {
     let Input::Message(message) = (activity.input)() else { return None };
     let plan = world.join_plan(message.from, activity.node).filter(|plan| plan.is_committed && plan.share > 0.0)?;
-    let is_accepted = activity.replies.iter().any(|(_, text)| world.reply_kind("commit", text) == ReplyKind::Answer);
+    let is_accepted =
+        activity.replies.iter().any(|(_, reply)| world.reply_kind("commit", &reply.text) == ReplyKind::Answer);
     is_accepted.then(|| JoinCommit {
         claimant: message.from,
         kind: message.kind,

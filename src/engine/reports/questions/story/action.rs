@@ -95,7 +95,7 @@ impl<'a> Acted<'a> {
             None => requests.clone().map(|index| world.request(index).node).collect(),
         };
         let command = &world.commands()[index].command;
-        let mut executors = activity.links.executors.clone();
+        let mut executors = activity.executors.to_vec();
         executors.sort_unstable();
         executors.dedup();
         let count = own.map(|question| count::of(scene, question));

@@ -77,5 +77,5 @@ pub(super) fn reply_kind(world: &dyn World, command: usize, reply: &str) -> Repl
 
 /// Returns whether the first reply in `activity` refuses the command with this index.
 pub(super) fn is_in(world: &dyn World, command: usize, activity: &Activity<'_>) -> bool {
-    activity.replies.first().is_some_and(|(_, reply)| reply_kind(world, command, reply) == ReplyKind::Refusal)
+    activity.replies.first().is_some_and(|(_, reply)| reply_kind(world, command, &reply.text) == ReplyKind::Refusal)
 }

@@ -5,10 +5,9 @@ use super::lines::Lines;
 use super::{StoryLine, StoryResult, lookup, refusal};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
-use crate::protocol::{CommandId, NodeId};
+use crate::protocol::{CommandId, CommandReply, NodeId};
 use crate::report::ReplyKind;
 use crate::sim::inspect::monitor::{Activity, Input};
-use std::rc::Rc;
 
 /// A line whose command has yet to get its last reply.
 #[derive(Clone)]
@@ -104,7 +103,6 @@ impl Replies {
     /// Records a handler's replies as the results of their commands. If `is_client_waiting`, a plain reply may be meant
     /// for a store's client instead.
     pub fn observe(&mut self, world: &dyn World, activity: &Activity<'_>, is_client_waiting: bool, lines: &mut Lines) {
-        let links = activity.links;
         let mut is_partial_refusal = false;
         for awaited in &mut self.awaited {
             if let Some(eviction) = &mut awaited.eviction {
@@ -112,8 +110,8 @@ impl Replies {
                 // A node that stops forgets the removal that it had begun.
                 awaited.nodes.retain(|node| world.is_up(*node));
             }
-            if links.current.0 == Some(awaited.command) {
-                awaited.is_deferred |= links.is_deferred;
+            if activity.command.id.0 == Some(awaited.command) {
+                awaited.is_deferred |= activity.command.is_deferred;
                 if awaited.eviction.is_some() {
                     awaited.nodes.retain(|node| activity.replies.iter().all(|(refuser, _)| refuser != node));
                     is_partial_refusal = !awaited.nodes.is_empty();
@@ -136,12 +134,11 @@ impl Replies {
         &self,
         world: &dyn World,
         activity: &Activity<'_>,
-        (node, text): &(NodeId, Rc<str>),
+        (node, reply): &(NodeId, CommandReply),
         is_client_waiting: bool,
     ) -> Option<usize> {
-        let named = activity.links.command_of(text);
         let input = (activity.input)();
-        self.awaited.iter().position(|awaited| match (named, &awaited.redirect, &input) {
+        self.awaited.iter().position(|awaited| match (reply.command, &awaited.redirect, &input) {
             (Some(CommandId(command)), ..) => command == Some(awaited.command),
             (None, Some((sender, _)), Input::Message(message)) => {
                 message.from == *sender && awaited.nodes.contains(node)
@@ -156,7 +153,8 @@ impl Replies {
         })
     }
 
-    fn record(&mut self, world: &dyn World, index: usize, (node, text): &(NodeId, Rc<str>), lines: &mut Lines) {
+    fn record(&mut self, world: &dyn World, index: usize, (node, reply): &(NodeId, CommandReply), lines: &mut Lines) {
+        let text = &reply.text;
         let awaited = &mut self.awaited[index];
         let kind = refusal::reply_kind(world, awaited.command, text);
         let reply = StoryResult::Reply {
