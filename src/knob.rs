@@ -302,24 +302,8 @@ pub fn parse_latency(text: &str) -> Option<Latency> {
 
 /// Returns the name closest to `given` by edit distance, if it is close enough for a "did you mean" hint.
 pub fn nearest<'a>(given: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let scored = names.into_iter().map(|name| (edits(given, name), name));
+    let scored = names.into_iter().map(|name| (strsim::levenshtein(given, name), name));
     scored.min().filter(|(distance, name)| *distance <= 1 + name.len() / 2).map(|(_, name)| name)
-}
-
-/// Returns the Levenshtein distance between two words.
-pub fn edits(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, x) in a.chars().enumerate() {
-        let mut diagonal = i;
-        row[0] = i + 1;
-        for (j, y) in b.iter().enumerate() {
-            let substituted = diagonal + usize::from(x != *y);
-            diagonal = row[j + 1];
-            row[j + 1] = substituted.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
 }
 
 #[cfg(test)]

@@ -1,48 +1,17 @@
 //! Text from outside: decoding input files, and making user text safe to print.
 
-use std::fmt;
-
-/// Input that is neither UTF-8 nor UTF-16.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct DecodeError {
-    line: usize,
-}
-
-impl DecodeError {
-    /// The error for invalid data that follows the text `valid`.
-    fn after(valid: &str) -> Self {
-        Self { line: normalize(valid).matches('\n').count() + 1 }
-    }
-}
-
-impl fmt::Display for DecodeError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Line {} is not valid UTF-8 or UTF-16 text. Save the file as UTF-8.", self.line)
-    }
-}
-
-impl std::error::Error for DecodeError {}
-
-/// Decodes UTF-8 or UTF-16 and [normalizes](normalize) the result.
+/// Decodes UTF-8, or UTF-16 with a byte order mark, and [normalizes](normalize) the result.
 ///
-/// UTF-16 without a byte order mark is recognized if its first character is ASCII.
-pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
-    match bytes {
-        [0xFF, 0xFE, ..] | [1..=0x7F, 0, ..] => decode_utf16(bytes, u16::from_le_bytes),
-        [0xFE, 0xFF, ..] | [0, 1..=0x7F, ..] => decode_utf16(bytes, u16::from_be_bytes),
-        _ => str::from_utf8(bytes)
-            .map(normalize)
-            .map_err(|error| DecodeError::after(&String::from_utf8_lossy(&bytes[..error.valid_up_to()]))),
+/// # Errors
+///
+/// Returns advice for the user if the bytes are invalid, or if the text has NULs, as UTF-16 without a mark does.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn decode(bytes: &[u8]) -> Result<String, &'static str> {
+    let (text, _, has_errors) = encoding_rs::UTF_8.decode(bytes);
+    if has_errors || text.contains('\0') {
+        return Err("It is not UTF-8 text. Save the file as plain text in UTF-8.");
     }
-}
-
-fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, DecodeError> {
-    let (pairs, rest) = bytes.as_chunks();
-    let mut text = String::new();
-    for character in char::decode_utf16(pairs.iter().copied().map(unit)) {
-        text.push(character.map_err(|_| DecodeError::after(&text))?);
-    }
-    if rest.is_empty() { Ok(normalize(&text)) } else { Err(DecodeError::after(&text)) }
+    Ok(normalize(&text))
 }
 
 /// Removes a byte order mark and converts CRLF and CR line endings to LF.
@@ -71,7 +40,8 @@ mod tests {
 
     #[test]
     fn every_encoding_reads_like_the_clean_file() {
-        for text in ["a φ\r\nb 🍕\r\n", "\u{feff}a φ\rb 🍕\n"] {
+        assert_eq!(decode("a φ\r\nb 🍕\r\n".as_bytes()).unwrap(), "a φ\nb 🍕\n");
+        for text in ["\u{feff}a φ\r\nb 🍕\r\n", "\u{feff}a φ\rb 🍕\n"] {
             let little = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
             let big = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
             for bytes in [text.as_bytes().to_vec(), little, big] {
@@ -81,9 +51,10 @@ mod tests {
     }
 
     #[test]
-    fn invalid_text_is_reported_with_its_line() {
-        assert_eq!(decode(b"a\r\ncaf\xe9\n"), Err(DecodeError { line: 2 }));
-        assert_eq!(decode(b"\xff\xfea\0\n\0b"), Err(DecodeError { line: 2 }));
+    fn latin_1_and_truncated_or_unmarked_utf16_are_refused() {
+        for bytes in [&b"a\r\ncaf\xe9\n"[..], b"\xff\xfea\0\n\0b", b"a\0b\0", b"\0a\0b"] {
+            assert!(decode(bytes).unwrap_err().contains("Save the file as plain text in UTF-8"), "{bytes:?}");
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@ pub mod edge_list;
 pub(crate) mod node_names;
 
 use crate::dice::{Dice, Purpose};
-use crate::knob::{Problem, edits, nearest};
+use crate::knob::{Problem, nearest};
 use crate::names::NodeId;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -114,7 +114,7 @@ fn unknown(name: &str) -> Problem {
     let known = ["mesh", "ring", "line", "star", "grid", "cube", "imperfect", "tree", "random", "lists"];
     // Suggest a name only within two edits. Anything further is not a typo: “torus” must not suggest “tree”.
     let typed = format!("{name:.40}").to_lowercase();
-    let near = nearest(&typed, known).filter(|near| edits(&typed, near) <= 2);
+    let near = nearest(&typed, known).filter(|near| strsim::levenshtein(&typed, near) <= 2);
     let hint = near.map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
     let message = format!("Unknown topology “{name:.80}”. Available topologies: {}.{hint}", known.join(", "));
     Problem::new("topology", message)

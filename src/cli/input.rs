@@ -9,8 +9,6 @@ use std::path::Path;
 
 /// The size limit for a program or a challenge file. The engine's own limits are far lower.
 pub const MAX_SOURCE_BYTES: u64 = 1 << 20;
-/// The magic bytes of gzip, bzip2, xz and Zstandard files.
-const COMPRESSED: [&[u8]; 4] = [b"\x1f\x8b", b"BZh", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd"];
 
 /// Formats an untrusted path as one line without control characters.
 pub fn printable(path: &Path) -> String {
@@ -44,16 +42,7 @@ pub fn read_within(path: &Path, max_bytes: u64) -> Result<Option<String>, String
     if length.map_err(|error| format!("{name} cannot be read: {error}."))? as u64 > max_bytes {
         return Ok(None);
     }
-    if bytes.starts_with(b"PK\x03\x04") {
-        return Err(format!("{name} is a workbook or a ZIP archive. Save or extract it as text, such as CSV."));
-    }
-    match text::decode(&bytes) {
-        Ok(text) => Ok(Some(text)),
-        Err(_) if COMPRESSED.iter().any(|start| bytes.starts_with(start)) => {
-            Err(format!("{name} is compressed. Unpack it first."))
-        }
-        Err(error) => Err(format!("{name} cannot be read: {error}")),
-    }
+    text::decode(&bytes).map(Some).map_err(|advice| format!("{name} cannot be read. {advice}"))
 }
 
 /// Reads a program to run. An empty one is rejected, because the engine would run the starter program in its place.

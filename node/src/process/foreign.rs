@@ -5,7 +5,6 @@ use crate::http::Answer;
 use gossip_workshop::member::Wish;
 use gossip_workshop::protocol::{Effectiveness, NodeId, Order, Update};
 use gossip_workshop::protocols::recorded::report;
-use gossip_workshop::text;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -106,8 +105,7 @@ impl Process {
 }
 
 fn parse_gossip(body: &[u8], nodes: u32) -> Result<States, String> {
-    let body = text::decode(body).map_err(|error| error.to_string())?;
-    let entries: BTreeMap<String, u32> = serde_json::from_str(&body)
+    let entries: BTreeMap<String, u32> = serde_json::from_slice(body)
         .map_err(|error| format!("Expected a JSON object of node IDs and versions, such as {{\"1\": 3}}: {error}."))?;
     let check = |(key, version): (String, u32)| match key.parse::<u32>() {
         Ok(0) | Err(_) => Err(format!("“{key:.40}” is not a node ID. Use a number from 1 to {nodes}.")),

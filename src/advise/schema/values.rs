@@ -2,7 +2,7 @@
 
 use super::product::{Product, Role};
 use crate::advise::messages::{self, fill};
-use crate::knob::{Kind, edits, parse_duration};
+use crate::knob::{Kind, parse_duration};
 use crate::time::Duration;
 
 /// Settings whose value 0 disables a memberlist feature, each with the simulator's switch for that feature.
@@ -75,7 +75,9 @@ pub fn letters(name: &str) -> String {
 }
 
 pub fn is_misspelling(name: &str, key: &str) -> bool {
-    key.len() > 4 * MAX_TYPOS && name.len().abs_diff(key.len()) <= MAX_TYPOS && edits(name, key) <= MAX_TYPOS
+    key.len() > 4 * MAX_TYPOS
+        && name.len().abs_diff(key.len()) <= MAX_TYPOS
+        && strsim::levenshtein(name, key) <= MAX_TYPOS
 }
 
 /// Redacts a key name that no schema lists. On a malformed line, the name may be a secret or have one attached.

@@ -25,7 +25,7 @@ pub(crate) mod tap;
 pub(crate) mod watch;
 
 use crate::fingerprint::Fingerprint;
-use crate::knob::{Kind, Knob, Problem, edits};
+use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::{
     Alarm, Context, Effect, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Reporter, Shape,
     Start, Update, View, Wire,
@@ -514,8 +514,9 @@ pub fn error_line(text: &str) -> Option<u32> {
 fn compile(text: &str) -> Result<Code, (String, Option<u32>)> {
     let code = Code::new(&text::normalize(text)).map_err(|fault| (one_line(&fault.to_string()), line_of(&fault)))?;
     for handler in HANDLERS.into_iter().filter(|handler| code.defines(handler).is_none()) {
-        let is_slip =
-            |name: &str| !HANDLERS.contains(&name) && edits(&name.to_lowercase(), handler) <= MAX_TYPO_DISTANCE;
+        let is_slip = |name: &str| {
+            !HANDLERS.contains(&name) && strsim::levenshtein(&name.to_lowercase(), handler) <= MAX_TYPO_DISTANCE
+        };
         if let Some((name, line)) = code.functions().find(|(name, _)| is_slip(name)) {
             let message = format!("line {line}: the workshop calls {handler}(), not {name}().");
             return Err((message, Some(line)));

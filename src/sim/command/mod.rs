@@ -23,7 +23,7 @@ pub(crate) mod growth;
 pub(crate) mod link_commands;
 mod selection;
 
-use crate::knob::{Latency, Problem, edits, nearest, parse_duration, parse_latency};
+use crate::knob::{Latency, Problem, nearest, parse_duration, parse_latency};
 use crate::names::NodeId;
 use crate::time::{Duration, Instant};
 use std::fmt;
@@ -448,7 +448,7 @@ fn reserved_character(text: &str) -> Problem {
 fn misused(name: &str, text: &str) -> Problem {
     // Treat a name one edit away from a built-in command as a typo. Skip three-letter commands, because a store's `put`
     // and `get` are one letter away from `cut` and `set`.
-    let is_misspelled = COMMANDS.iter().any(|(known, ..)| known.len() > 3 && edits(name, known) == 1);
+    let is_misspelled = COMMANDS.iter().any(|(known, ..)| known.len() > 3 && strsim::levenshtein(name, known) == 1);
     let message = match COMMANDS.iter().find(|(known, ..)| *known == name) {
         Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => return reserved_character(text),
         _ if name != "rolling" && !is_misspelled && counts_from_zero(name, text) => {

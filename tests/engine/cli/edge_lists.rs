@@ -253,14 +253,14 @@ fn long_and_wide_lines_are_refused_before_they_are_split() {
 }
 
 #[test]
-fn a_compressed_file_is_refused_as_such() {
+fn a_compressed_file_is_refused() {
     let lab = Lab::new("edge-list-gzip");
     // The output of `echo 1 2 | gzip -n`.
     lab.write(
         "edges.txt.gz",
         b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03\x33\x54\x30\xe2\x02\x00\x57\xbb\x3b\x5c\x04\x00\x00\x00",
     );
-    lab.refuses("run --topology edges.txt.gz", "edges.txt.gz is compressed. Unpack it first.");
+    lab.refuses("run --topology edges.txt.gz", "edges.txt.gz cannot be read. It is not UTF-8 text.");
 }
 
 #[test]

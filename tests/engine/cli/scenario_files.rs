@@ -130,3 +130,13 @@ fn a_negative_value_that_is_read_as_a_range_gets_a_warning() {
         assert!(!notes(command).contains("range"), "{command}");
     }
 }
+
+#[test]
+fn a_wildcard_skips_hidden_files_and_takes_brackets_literally() {
+    let lab = Lab::new("wildcards");
+    lab.write("week [3].gossip", "gossip 8; nodes 7");
+    lab.write("week 3.gossip", "gossip 8; nodes 8");
+    lab.write("._week [3].gossip", "gossip 8; nodes 9");
+    assert_eq!(lab.json("run --scenario '*week [3].g*'")["nodes"], 7);
+    assert_eq!(lab.json("run --scenario './.*.gossip'")["nodes"], 9);
+}

@@ -44,7 +44,7 @@ fn grading_a_class_gives_a_table_with_student_text_escaped() {
     let rows: Vec<_> = csv::Reader::from_reader(table.as_bytes()).records().map(Result::unwrap).collect();
     assert!(table.starts_with("file,challenge,passed,score,max_score,lossy-links,failures,battery,feedback\n"));
     assert_eq!((status, rows.iter().map(|row| &row[3]).collect()), (1, vec!["10", "0", "8", "0"]));
-    assert!(rows[1][8].contains("not valid UTF-8") && &rows[3][0] == "'=1+1.py" && rows[3][8].contains(";'=2+2"));
+    assert!(rows[1][8].contains("not UTF-8 text") && &rows[3][0] == "'=1+1.py" && rows[3][8].contains(";'=2+2"));
 
     let (_, text, _) = lab(&folder, line);
     assert!(text.contains("printed: \\u{1b}[2J") && text.ends_with("1 of 4 programs passed.\n"), "{text}");
