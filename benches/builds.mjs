@@ -65,9 +65,9 @@ async function prepare(pkg, protocol, { nodes, seconds, commands }) {
   // The query gives each instance its own copy of the glue.
   const glue = await import(`${pathToFileURL(join(pkg, 'gossip_workshop_bg.js'))}?${instances++}`);
   const { memory } = await instantiate(glue, await readFile(join(pkg, 'gossip_workshop_bg.wasm')));
-  const setup = glue.parse_scenario(`gossip 4; protocol ${protocol}; nodes ${nodes}; at 1s inject 1; ${commands}`);
+  const setup = glue.parse_scenario(`gossip 8; protocol ${protocol}; nodes ${nodes}; at 1s inject 1; ${commands}`);
   return () => {
-    const engine = new glue.Workshop(glue.updated?.(setup) ?? setup);
+    const engine = new glue.Workshop(setup);
     const ms = cpuMs(() => engine.seek(seconds * 1e6));
     const digest = engine.digest();
     engine.free();

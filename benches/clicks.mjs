@@ -24,7 +24,7 @@ await instantiate(glue, await readFile(resolve(root, 'pkg/gossip_workshop_bg.was
  */
 function play(scenario) {
   const worker = runApi(() => glue);
-  worker.create(glue.updated(glue.parse_scenario(`gossip 6; protocol ${scenario}`)));
+  worker.create(glue.parse_scenario(`gossip 8; protocol ${scenario}`));
   worker.narrate(true, true);
   return Array.from({ length: LATE + MARGIN }, (_, i) => {
     while (worker.advance((i + 1) * GAP_US, 0).amid);

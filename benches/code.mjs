@@ -10,7 +10,7 @@ const [nodes = BUDGET.nodes, ...chosen] = process.argv.slice(2);
 
 const table = {};
 for (const name of chosen.length > 0 ? chosen : glue.catalog().protocols.map((protocol) => protocol.name)) {
-  const scenario = `gossip 4; protocol ${name}; nodes ${nodes}; at 10s inject 1; at 20s kill 3`;
+  const scenario = `gossip 8; protocol ${name}; nodes ${nodes}; at 10s inject 1; at 20s kill 3`;
   const engine = new glue.Workshop(glue.parse_scenario(scenario));
   engine.seek(30e6);
   const job = engine.code(2);

@@ -29,7 +29,7 @@ const pool = { ask: async (_, name, ...args) => requests[name](...args) };
 for (const [expected, cluster, promise, faults] of CASES) {
   let [worst, isRight] = [0, true];
   for (const seed of SEEDS) {
-    const setup = glue.parse_scenario(`gossip 6; ${cluster}; nodes 8; seed ${seed}`);
+    const setup = glue.parse_scenario(`gossip 8; ${cluster}; nodes 8; seed ${seed}`);
     const start = performance.now();
     const found = await findFailure(setup, { promise, faults }, { pool, workers: 1 });
     worst = Math.max(worst, performance.now() - start);

@@ -23,7 +23,7 @@ const sweep = (seeds) => (glue, setup) => glue.trials(setup, '', 1, seeds);
 
 /** @type {Work} */
 const search = (glue, setup) =>
-  glue.scan_for_failure(setup, { promise: 'fresh-reads', faults: ['crash', 'partition', 'loss', 'pause'] }, 0, 60);
+  glue.scan_schedules(setup, { promise: 'fresh-reads', faults: ['crash', 'partition', 'loss', 'pause'] }, 0, 60);
 
 const requests = Array.from({ length: 10_000 }, (_, i) => `at ${100 * i}ms ${i % 2 ? 'get' : 'put'} ${1 + (i % 6)}`);
 
@@ -46,7 +46,7 @@ const builds = await Promise.all(
   }),
 );
 for (const [name, scenario, work] of CASES) {
-  const setup = builds[0].parse_scenario(`gossip 6; protocol ${scenario}`);
+  const setup = builds[0].parse_scenario(`gossip 8; protocol ${scenario}`);
   const runs = Array.from({ length: REPEATS }, () => builds.map((glue) => cpuMs(() => work(glue, setup))));
   const [oldMs, newMs] = [0, 1].map((side) => Math.min(...runs.map((pair) => pair[side])));
   console.log(`${name}: ${(newMs / oldMs).toFixed(2)} times ${oldMs.toFixed(0)} ms`);

@@ -10,7 +10,7 @@ import config from '../playwright.config.js';
 
 const CRASH_S = 20;
 const END_S = 60;
-const SCENARIO = `gossip 4; protocol swim; nodes 10000; seed 1; set loss 1%; at ${CRASH_S}s kill 5%`;
+const SCENARIO = `gossip 8; protocol swim; nodes 10000; seed 1; set loss 1%; at ${CRASH_S}s kill 5%`;
 
 /**
  * Opens a page with the run at time zero.

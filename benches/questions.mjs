@@ -38,7 +38,7 @@ async function playerOf(pkg, asks) {
   const glue = await import(`${pathToFileURL(resolve(pkg, 'gossip_workshop_bg.js'))}?${asks}`);
   await instantiate(glue, await readFile(resolve(pkg, 'gossip_workshop_bg.wasm')));
   return (/** @type {string} */ scenario) => {
-    const engine = new glue.Workshop(glue.updated(glue.parse_scenario(`gossip 5; ${scenario}`)));
+    const engine = new glue.Workshop(glue.parse_scenario(`gossip 8; ${scenario}`));
     const summaries = new AnswerSummaries(engine);
     const ms = cpuMs(() => {
       for (let frame = 1; frame <= FRAMES; frame++) {

@@ -16,7 +16,7 @@ function answer(engine, { node, about }) {
 
 const table = {};
 for (const name of chosen.length > 0 ? chosen : glue.catalog().protocols.map((protocol) => protocol.name)) {
-  const scenario = `gossip 4; protocol ${name}; nodes ${nodes}; at 10s inject 1; at 20s kill 3`;
+  const scenario = `gossip 8; protocol ${name}; nodes ${nodes}; at 10s inject 1; at 20s kill 3`;
   const engine = new glue.Workshop(glue.parse_scenario(scenario));
   const run = cpuMs(() => engine.advance(60e6, 1e15));
   const claims = engine.claims(Number(nodes));

@@ -3,7 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 /** @typedef {import('@playwright/test').Browser} Browser */
 
 /** A cluster in which each node tells one other each round, for ever: news takes some twenty rounds to reach ten thousand. @param {number} nodes @param {string} topology */
-const spreading = (nodes, topology) => `gossip 1\nprotocol rumor\nnodes ${nodes}\ntopology ${topology}\nseed 1\nset mode push\nset latency 100ms..250ms\n`;
+const spreading = (nodes, topology) => `gossip 8\nprotocol rumor\nnodes ${nodes}\ntopology ${topology}\nseed 1\nset mode push\nset latency 100ms..250ms\n`;
 
 /** @type {(address: string, nodes: number, topology: string) => string} */
 export const spreadingLink = (address, nodes, topology) =>

@@ -72,7 +72,7 @@ const EDGE_LISTS = [
 const read = (path) => readFileSync(new URL(path, ROOT), 'utf8');
 const captures = (source, pattern) => Array.from(source.matchAll(pattern), ([, text]) => text);
 const withPlaceholders = (format) => format.replace(/\{[^}]*\}/g, '#');
-const start = (glue, scenario) => new glue.Workshop(glue.parse_scenario(`gossip 2; ${scenario}`));
+const start = (glue, scenario) => new glue.Workshop(glue.parse_scenario(`gossip 8; ${scenario}`));
 
 /** Returns the values that `pick` finds in `value` and in every object within it. */
 function collect(value, pick) {
@@ -97,7 +97,10 @@ function logText() {
 /** Reads a Rust file, and joins the strings that continue on the next line. */
 const readRust = (path) => read(path).replace(/\\\n\s*/g, '');
 const configurationText = () => captures(readRust('src/advise/messages.rs'), /&str =\s*"([^"]*)"/g);
-const correctionText = () => captures(readRust('src/registry/corrections.rs'), /text: "([^"]*)"/g);
+const correctionText = (glue) => [
+  ...captures(readRust('src/registry/corrections.rs'), /text: "([^"]*)"/g),
+  glue.migrationNotice('gossip 1; protocol swim'),
+];
 
 function settingErrors(glue) {
   return glue.catalog().protocols.flatMap(({ name: protocol, knobs }) => {
@@ -114,7 +117,7 @@ function settingErrors(glue) {
 function scenarioErrors(glue) {
   return INVALID_STATEMENTS.flatMap((statement) => {
     try {
-      glue.checkScenario(`gossip 4\n${statement}`);
+      glue.checkScenario(`gossip 8\n${statement}`);
       return [];
     } catch (problems) {
       return [problems].flat()[0].message;

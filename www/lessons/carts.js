@@ -4,7 +4,7 @@ import { factsOf } from '../engine/facts.js';
 /** @import { Moment } from './types.js' */
 
 /** With this seed and one token per node, nodes 2, 3, 4 and 5 follow the cart's key on the ring. */
-export const CART_SCENARIO = 'gossip 6; protocol dynamo; nodes 8; seed 3995; set tokens 1';
+export const CART_SCENARIO = 'gossip 8; protocol dynamo; nodes 8; seed 3995; set tokens 1';
 
 /**
  * Returns the running nodes that hold the cart, each with the items of every sibling.

@@ -403,7 +403,9 @@ export class Track {
 
   get #commands() {
     const { steps } = this.#scripts[shownOn(this.step)];
-    return steps.find(({ name }) => name === this.step.name)?.does ?? [];
+    const does = steps.find(({ name }) => name === this.step.name)?.does ?? [];
+    // A migrated lesson plays without the commands that today's model refuses.
+    return does.filter((_, place) => !this.moment.refused?.some(({ index }) => index === place));
   }
 
   /** Whether this step, or one before it, tells of more runs that are still under way. Facts wait for them too. */

@@ -10,7 +10,7 @@ const side = (page) => page.getByRole('complementary', { name: 'Details' });
 
 /** The scenario, standing at a second, with the workbench open. */
 async function stand(page, second, lines) {
-  await page.goto(linkTo(`gossip 1\n${lines}\n# stands at ${second}000000 us, digest 0123456789abcdef\n`));
+  await page.goto(linkTo(`gossip 8\n${lines}\n# stands at ${second}000000 us, digest 0123456789abcdef\n`));
   // No run has that digest, and the page says so when it has come there.
   await press(page, 'Close');
   const tabs = page.getByRole('tablist');

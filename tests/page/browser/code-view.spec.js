@@ -75,7 +75,7 @@ test('the Code tab follows the timeline, a node and a listing', async ({ page })
 test('a lesson file shows a listing beside the stage', async ({ page }) => {
   const block = (text) => `\`\`\`gossip\n${text}\n\`\`\`\n`;
   const lesson = (listing) =>
-    `# Probes\n${block('gossip 4\nprotocol swim\nnodes 4')}## Node 2 probes.\n${block(`view stage, code ${listing}\nfocus 2`)}`;
+    `# Probes\n${block('gossip 8\nprotocol swim\nnodes 4')}## Node 2 probes.\n${block(`view stage, code ${listing}\nfocus 2`)}`;
   await openRun(page, 'protocol rumor\nnodes 4');
   await dropFile(page, 'probes.md', lesson('prob'));
   await expect(page.locator('#notice')).toContainText('“probe”');

@@ -89,7 +89,7 @@ export const linkTo = (scenario, query = '', file = 'index.html') => `${file}${q
 export async function openRun(page, lines, query, file) {
   // An open page would only see its address change, and keep whatever stands on it.
   if (page.url() !== 'about:blank') await page.goto('about:blank');
-  await page.goto(linkTo(`gossip 2\n${lines}\n`, query, file));
+  await page.goto(linkTo(`gossip 8\n${lines}\n`, query, file));
   const nodes = Number(/^nodes (\d+)/m.exec(lines)?.[1] ?? 4).toLocaleString('en');
   await expect(status(page)).toContainText(`of ${nodes} `);
 }

@@ -94,8 +94,7 @@ test('by keyboard, a size over the limit is refused with the limit, and dismissi
   await expect(menu(page)).toContainText('up to 2000 nodes, not 3000');
   await menu(page).getByRole('textbox').fill('9');
   await page.keyboard.press('Enter');
-  // The link's format has the older TCP model, which a new size keeps.
-  await expect(opener(page)).toHaveText('Redis Cluster · 9 nodes TCP model ideal');
+  await expect(opener(page)).toHaveText('Redis Cluster · 9 nodes');
 
   await opener(page).click();
   await expect(menu(page)).toBeVisible();
@@ -204,7 +203,7 @@ test('the menu adds a node, and the title counts it', async ({ page }) => {
 test('a system that ignores the topology says so, and offers no shapes', async ({ page }) => {
   await openRun(page, 'protocol redis\nnodes 6\ntopology ring');
   await expect(page.locator('#notice')).toContainText('Redis Cluster ignores the topology');
-  await expect(opener(page)).toHaveText('Redis Cluster · 6 nodes TCP model ideal');
+  await expect(opener(page)).toHaveText('Redis Cluster · 6 nodes');
   await opener(page).click();
   await expect(option(page, 'SWIM')).toBeVisible();
   await expect(option(page, 'Ring')).toHaveCount(0);

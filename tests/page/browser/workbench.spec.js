@@ -10,7 +10,7 @@ const line = (page) => page.getByRole('slider', { name: 'Timeline', exact: true 
 const now = async (page) => Number(await line(page).getAttribute('aria-valuenow'));
 
 /** Six nodes that heard pizza, and lost node 3 on the way. */
-const PLAYED = 'gossip 2\nprotocol rumor\nnodes 6\nseed 3\nset mode push-pull\nat 1s inject 1\nat 2s kill 3\n';
+const PLAYED = 'gossip 8\nprotocol rumor\nnodes 6\nseed 3\nset mode push-pull\nat 1s inject 1\nat 2s kill 3\n';
 
 /** @param {string} [scenario] */
 async function open(page, scenario = PLAYED) {
@@ -105,7 +105,7 @@ test('a node is looked at from the inside, and loses its disk at one press while
 });
 
 test('every sheet unfolds, nothing keeps anybody out, and it is remembered that it was open', async ({ page }) => {
-  await open(page, 'gossip 2\nprotocol swim\nnodes 30\nset zones 3\nat 1s kill 3\n');
+  await open(page, 'gossip 8\nprotocol swim\nnodes 30\nset zones 3\nat 1s kill 3\n');
   const side = page.getByRole('complementary', { name: 'Details' });
   for (const [name, holds] of [[words.workbench.colors, 'Color'], [words.workbench.actions, words.actions.killTenth[0]], [words.workbench.statistics, words.costs.each.falseSuspicions[0]], [words.workbench.beliefs, words.beliefSheet.found]]) {
     await openTab(page, name);

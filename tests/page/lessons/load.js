@@ -8,6 +8,7 @@ export const glue = await loadEngine();
 const api = {
   parse: glue.parse_scenario,
   check: glue.check,
+  migrationNotice: glue.migrationNotice,
   rangeWarning: glue.rangeWarning,
   rehearse: (script) => rehearse(glue, script),
 };

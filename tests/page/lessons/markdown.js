@@ -5,7 +5,7 @@ export const block = (lines) => `\`\`\`gossip\n${lines}\n\`\`\``;
 
 export const MINIMAL = `# A node misses an update
 
-${block('gossip 4\nprotocol rumor\nnodes 6')}
+${block('gossip 8\nprotocol rumor\nnodes 6')}
 
 ## Node 3 crashes, then node 1 gets an update.
 

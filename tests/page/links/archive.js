@@ -33,7 +33,7 @@ export async function opened(glue, link, followed) {
 
 /** The link that the page would have made of a run. @param {Glue} glue @param {string} until @param {string} scenario */
 async function shared(glue, until, scenario) {
-  const engine = new glue.Workshop(glue.parse_scenario(`gossip 4\n${scenario.replaceAll('; ', '\n')}\n`));
+  const engine = new glue.Workshop(glue.parse_scenario(`gossip 8\n${scenario.replaceAll('; ', '\n')}\n`));
   const at = Number.parseFloat(until) * 1e6;
   engine.seek(at);
   const link = `#${await pack(withStanding(glue.scenario_text(engine.setup()), { at, digest: engine.digest() }))}`;

@@ -12,10 +12,8 @@ for (const { what, link, followed, outcome, corrected } of await archived()) {
   test(`an old link still opens ${what}`, async () => assert.deepEqual(await opened(glue, link, followed), corrected ?? outcome));
   if (!corrected) continue;
   test(`an old link to ${what} says that the model was corrected`, async () => {
-    const engine = new glue.Workshop(glue.parse_scenario(await unpack(link)));
     assert.notEqual(corrected.digest, outcome.digest);
-    assert.match(engine.correction(), /model was corrected/);
-    engine.free();
+    assert.match(glue.corrections(await unpack(link)), /model was corrected|older model of TCP/);
   });
 }
 

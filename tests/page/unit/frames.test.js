@@ -118,7 +118,7 @@ for (const [index, { name }] of glue.catalog().protocols.entries()) {
     const random = randomOf(index + 1);
     const { run } = page;
     page.view.stage({});
-    await page.open(glue.parse_scenario(`gossip 4; protocol ${name}; nodes 6; seed ${index + 1}; set loss 10%`));
+    await page.open(glue.parse_scenario(`gossip 8; protocol ${name}; nodes 6; seed ${index + 1}; set loss 10%`));
     const node = () => 1 + random(6);
     // The engine refuses what makes no sense, such as a value for a protocol without values.
     const command = (text) =>
@@ -178,7 +178,7 @@ test('the frames had something to check', { skip: Boolean(process.env.LESSON) },
 });
 
 test('a slider shows the run that it rehearsed, and does not simulate it again', async () => {
-  const setup = glue.parse_scenario('gossip 4; protocol swim; nodes 8');
+  const setup = glue.parse_scenario('gossip 8; protocol swim; nodes 8');
   const steps = [{ name: 'crash', does: ['kill 3'], until: '5 s' }];
   const [{ commands, at }] = await page.client.ask('rehearse', { setup, steps, keep: true });
   await page.open({ ...setup, commands });

@@ -41,7 +41,7 @@ function collect(engine, nodes) {
 
 for (const { name, default_nodes: count } of glue.catalog().protocols) {
   for (const extra of EXTRAS[name] ?? ['']) {
-    const setup = glue.parse_scenario(`gossip 4; protocol ${name}; nodes ${count}; seed 1; ${FAULTS}\n${extra}`);
+    const setup = glue.parse_scenario(`gossip 8; protocol ${name}; nodes ${count}; seed 1; ${FAULTS}\n${extra}`);
     const engine = new glue.Workshop(setup);
     const nodes = Array.from({ length: count }, (_, index) => index + 1);
     for (let second = 0; second <= 45; second += 1) {
@@ -88,7 +88,7 @@ test('a log line’s id and values agree with its text', () => {
 });
 
 test('a message names the update that it carries, after a later one is written', () => {
-  const text = 'gossip 4; protocol rumor; nodes 8; seed 1; at 0s inject 1 pizza; at 3s inject 8 sushi';
+  const text = 'gossip 8; protocol rumor; nodes 8; seed 1; at 0s inject 1 pizza; at 3s inject 8 sushi';
   const engine = new glue.Workshop(glue.parse_scenario(text));
   engine.seek(8e6);
   const frame = engine.frame(0);

@@ -9,7 +9,7 @@ import { block, deck, EXAMPLES } from '../lessons/markdown.js';
 const errors = words.lessonErrors;
 const PLAY = block('inject 1 pizza\nuntil all know');
 /** The body starts on line 7. */
-const lesson = (body, protocol = 'rumor') => `# Title\n${block(`gossip 4\nprotocol ${protocol}\nnodes 6`)}\n${body}\n`;
+const lesson = (body, protocol = 'rumor') => `# Title\n${block(`gossip 8\nprotocol ${protocol}\nnodes 6`)}\n${body}\n`;
 const steps = (protocol, ...blocks) => lesson(blocks.map((lines) => `## Step\n${block(lines)}`).join('\n'), protocol);
 
 const DECKS = {

@@ -10,7 +10,7 @@ const errors = words.lessonErrors;
 /** The first step's block starts on line 8. */
 const lesson = (protocol, ...blocks) =>
   [
-    `# Title\n${block(`gossip 4\nprotocol ${protocol}\nnodes 6`)}`,
+    `# Title\n${block(`gossip 8\nprotocol ${protocol}\nnodes 6`)}`,
     ...blocks.map((lines) => `## Step\n${block(lines)}`),
   ].join('\n');
 

@@ -14,7 +14,7 @@ function open(scenario, more = {}) {
     }
   }
   const api = runApi(() => ({ Workshop }));
-  api.create({ ...glue.parse_scenario(`gossip 2; seed 1; ${scenario}`), ...more });
+  api.create({ ...glue.parse_scenario(`gossip 8; seed 1; ${scenario}`), ...more });
   return { api, engines };
 }
 

@@ -6,7 +6,7 @@ import { loadEngine } from '../lessons/engine.js';
 
 const glue = await loadEngine();
 const SECOND = 1e6;
-const setupOf = (scenario) => glue.parse_scenario(`gossip 5\n${scenario.replaceAll('; ', '\n')}\n`);
+const setupOf = (scenario) => glue.parse_scenario(`gossip 8\n${scenario.replaceAll('; ', '\n')}\n`);
 const withKnob = (setup, name, value) => ({ ...setup, knobs: { ...setup.knobs, [name]: value } });
 
 /** Returns one measure's results for some seeds from 1 on. */
@@ -168,7 +168,7 @@ test('a smaller quorum gives stale reads, and fewer failed requests unless it co
     ['riak', 'w', '1'],
     ['cassandra', 'consistency', 'one'],
   ]) {
-    const found = whatIf(`protocol ${protocol}; nodes 8; set tcp full`, name, value, protocol === 'riak' ? 60 : 20);
+    const found = whatIf(`protocol ${protocol}; nodes 8`, name, value, protocol === 'riak' ? 60 : 20);
     const verdicts = [found['stale-reads'].verdict, found['failed-requests'].verdict];
     assert.deepEqual(verdicts, ['more', protocol === 'riak' ? 'same' : 'less'], `${protocol} ${name}`);
   }
@@ -187,8 +187,6 @@ test('other protocols are offered only if the commands mean something there', ()
   assert.ok(['mail', 'central'].every((name) => spread.includes(name)) && !spread.includes('push-sum'));
   const crash = glue.protocols_for(setupOf('protocol swim; nodes 6; at 1s kill 1'));
   assert.ok(crash.includes('heartbeat') && !crash.includes('rumor'));
-  const { knobs } = glue.with_protocol(setupOf('set loss 30%; set fanout 3'), 'mail');
-  assert.deepEqual(knobs, { loss: '30%' });
 });
 
 test('an invalid scope is refused with its cause', () => {

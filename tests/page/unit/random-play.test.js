@@ -40,7 +40,7 @@ function askWhatIf(random, protocol, setup) {
   const [name, value] = random.chance(25) ? ['nodes', random.pick(['3', '9'])] : randomSetting(random, protocol);
   unlessRefused(() => glue.forecast(setup));
   unlessRefused(() => glue.trials(setup, '30s', 1, 1));
-  unlessRefused(() => glue.with_protocol(setup, random.pick(protocols).name));
+  unlessRefused(() => glue.change(setup, 'protocol', random.pick(protocols).name));
   const changed = unlessRefused(() => glue.with_setting(setup, name, value));
   const question = changed && unlessRefused(() => glue.question(setup, changed, name));
   if (question?.scope.horizon < MAX_MEASURED_HORIZON) unlessRefused(() => glue.measure(changed, question.scope, 1, 1));

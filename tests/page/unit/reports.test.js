@@ -8,7 +8,7 @@ const glue = await loadEngine();
 const SECOND = 1e6;
 
 /** Starts a run. Each step is a command, or a number of seconds to advance to. */
-const start = (scenario, ...steps) => play(new glue.Workshop(glue.parse_scenario(`gossip 1; ${scenario}`)), ...steps);
+const start = (scenario, ...steps) => play(new glue.Workshop(glue.parse_scenario(`gossip 8; ${scenario}`)), ...steps);
 
 function play(run, ...steps) {
   for (const step of steps) {
@@ -119,7 +119,7 @@ test('a program’s variables and messages are shown as literal text', () => {
   const program =
     'seen = []\ndef on_write(key, version):\n    send(2, {"dead": [7, 8]})\ndef on_message(sender, message):\n    seen.append(sender)\n';
   const run = play(
-    new glue.Workshop({ ...glue.parse_scenario('gossip 1; protocol program; nodes 2; seed 1'), program }),
+    new glue.Workshop({ ...glue.parse_scenario('gossip 8; protocol program; nodes 2; seed 1'), program }),
     'inject 1',
     1,
   );

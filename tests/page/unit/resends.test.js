@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { view } from '../views/render.js';
 import { traced } from '../views/tracing.js';
 
-const REDIS = 'protocol redis; nodes 6; seed 1; set tcp resend; set node-timeout 5s';
+const REDIS = 'protocol redis; nodes 6; seed 1; set node-timeout 5s';
 
 test('a resent message is drawn once, beside its lost try, and says how late it came', async () => {
   const source = traced(`${REDIS}; set latency 1ms; at 2s set loss 100%; at 4s set loss 0`, 8);
@@ -42,7 +42,7 @@ function silencesOf(source, node, about) {
   return verdicts.map(({ at, basis }) => (at - events[basis].at) / 1e6);
 }
 
-for (const fault of ['set loss 50%', 'set tcp ideal; at 33s cut 4 > 1']) {
+for (const fault of ['set loss 50%', 'at 33s cut 4 > 1']) {
   test(`neither a TCP handshake nor replication ends the silence that led to a suspicion (${fault})`, () => {
     const source = traced(`${REDIS}; ${fault}`, 42);
     const claims = [1, 2, 3, 4, 5, 6].flatMap((node) => source.engine.claims(node));
@@ -54,7 +54,7 @@ for (const fault of ['set loss 50%', 'set tcp ideal; at 33s cut 4 > 1']) {
 }
 
 test('Riak’s ticks are signs of life, although a closed connection is reported in a message of the same kind', () => {
-  const source = traced('protocol riak; nodes 6; seed 1; set tcp resend; at 100s freeze 3', 200);
+  const source = traced('protocol riak; nodes 6; seed 1; at 100s freeze 3', 200);
   const [silence] = silencesOf(source, 1, { node: 3 });
   // Erlang gives a peer up after net_ticktime, 60 s, and checks four times in that span.
   assert.ok(silence >= 45 && silence <= 75, String(silence));
@@ -67,7 +67,7 @@ test('without loss, nothing is said about resends', async () => {
 });
 
 test('a write that a partition holds up is shown as waiting, and then says how long it waited', async () => {
-  const scenario = 'protocol cassandra; nodes 3; set tcp full; at 1s partition 1 | 2-3; at 1.01s put 1 item tea';
+  const scenario = 'protocol cassandra; nodes 3; at 1s partition 1 | 2-3; at 1.01s put 1 item tea';
   const describe = async (commands, seconds) => {
     const spec = { kind: 'sequence', nodes: [1, 2], since: 1e6, messageKinds: ['write'] };
     return (await view(traced(`${scenario}; ${commands}`, seconds), spec)).description;

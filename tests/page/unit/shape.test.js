@@ -17,6 +17,6 @@ test('a run is described in the address by the names of its settings, and by not
   const catalog = /** @type {any} */ ({ protocols: [{ name: 'rumor', knobs: [{ name: 'fanout' }] }, { name: 'swim', knobs: [{ name: 'loss' }] }] });
   const read = (/** @type {string} */ query) => described(new URLSearchParams(query), catalog);
   assert.equal(read('theme=dark&utm_source=letter'), null);
-  assert.equal(read('protocol=swim&nodes=50&loss=10%&fanout=3'), 'gossip 6\nprotocol swim\nnodes 50\nset loss 10%\n');
-  assert.equal(read('fanout=2%0Aat 1s kill all;x'), 'gossip 6\nset fanout 2 at 1s kill all x\n');
+  assert.equal(read('protocol=swim&nodes=50&loss=10%&fanout=3'), 'gossip 8\nprotocol swim\nnodes 50\nset loss 10%\n');
+  assert.equal(read('fanout=2%0Aat 1s kill all;x'), 'gossip 8\nset fanout 2 at 1s kill all x\n');
 });

@@ -190,7 +190,7 @@ test('a topology draws its links, and the full mesh none', () => {
 });
 
 test('a message that TCP resends is first drawn as lost, and then says how late it is', () => {
-  const scenario = 'gossip 5; protocol redis; nodes 6; seed 1; set loss 30%; set latency 50ms';
+  const scenario = 'gossip 8; protocol redis; nodes 6; seed 1; set loss 30%; set latency 50ms';
   const engine = new glue.Workshop(glue.parse_scenario(scenario));
   engine.seek(5e6);
   const { from, to, kind, fate, sent_at: sent, resent_after: after } = engine.frame(0);
@@ -217,7 +217,7 @@ test('a long partition shows two of the connections that wait at it', () => {
 });
 
 test('under loss, every change that a message causes is traced to the attempt that arrived', () => {
-  const setup = glue.parse_scenario('gossip 5; protocol redis; nodes 6; seed 1; set loss 40%; set node-timeout 2s');
+  const setup = glue.parse_scenario('gossip 8; protocol redis; nodes 6; seed 1; set loss 40%; set node-timeout 2s');
   const query = { setup, from: 0, until: 20e6, since: 0, shown: [], tallies: [], beliefs: null };
   const { causes, flights } = previewOf(glue, query, (engine) => (from) => engine.frame(from));
   const told = causes.filter(({ kind }) => kind === 'message');

@@ -11,7 +11,7 @@ import { traced } from '../views/tracing.js';
 
 const source = traced('protocol swim; nodes 6; seed 1; at 1s inject 1; at 2s kill 3', 5);
 const lessonWith = (directions) =>
-  load(`# Title\n${block('gossip 4\nprotocol swim\nnodes 6')}\n## Step\n${block(`until 1s\n${directions}`)}`);
+  load(`# Title\n${block('gossip 8\nprotocol swim\nnodes 6')}\n## Step\n${block(`until 1s\n${directions}`)}`);
 
 function optionsWith(values, chosen = []) {
   const options = new ViewOptions({ ...source, setup: source.engine.setup(), view: { chosen } });

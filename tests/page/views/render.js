@@ -12,7 +12,7 @@ export const PHONE = { width: 455, height: 560 };
 
 /** Returns a view source that stands at `seconds`. */
 export function play(scenario, seconds) {
-  const engine = new glue.Workshop(glue.parse_scenario(`gossip 2; ${scenario}`));
+  const engine = new glue.Workshop(glue.parse_scenario(`gossip 8; ${scenario}`));
   engine.seek(seconds * 1e6);
   const acts = engine.setup().commands.map(readAct);
   const run = { shown: engine.frame(engine.now()), clock: engine.now(), protocol: engine.protocol(), acts };

@@ -32,7 +32,7 @@ export const protocolsOf = (glue) => glue.catalog().protocols.flatMap(({ name })
  */
 export function stepsOf(glue, protocol) {
   const catalog = glue.catalog();
-  const setup = glue.updated(glue.parse_scenario(described(new URLSearchParams({ protocol }), catalog)));
+  const setup = glue.parse_scenario(described(new URLSearchParams({ protocol }), catalog));
   return controlsOf(catalog, setup).flatMap((field) => {
     const steps = stepsOfField(glue, setup, field, `${protocol} ${field.name}`);
     const [{ before, after }] = steps;

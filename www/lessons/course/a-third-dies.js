@@ -71,7 +71,7 @@ export default {
       'They become replicas. Their own replicas have taken over their slots with higher epochs, and Redis does not ' +
       'hand a role back.',
   },
-  scenario: 'gossip 6; protocol redis; nodes 30; seed 5; set node-timeout 2s',
+  scenario: 'gossip 8; protocol redis; nodes 30; seed 5; set node-timeout 2s',
   views: { shards: shardsView },
   show: [PICTURE],
   steps: [

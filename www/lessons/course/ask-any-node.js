@@ -65,7 +65,7 @@ export default {
       'Typically at 250 ms between rounds. Four rounds then fit in one second, which is usually enough for eight ' +
       'nodes, but there are four times as many exchanges.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 8; seed 7; set mode push-pull; set clock rounds',
+  scenario: 'gossip 8; protocol rumor; nodes 8; seed 7; set mode push-pull; set clock rounds',
   view: ASKING,
   steps: [
     { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', duration: 3, view: { paths: 'plain' } },

@@ -99,7 +99,7 @@ export default {
   },
   // Without uptime, the mean comes from the gaps on screen.
   scenario: [
-    'gossip 6; protocol cassandra; nodes 2; seed 124; set latency 10ms; set uptime 0s',
+    'gossip 8; protocol cassandra; nodes 2; seed 124; set latency 10ms; set uptime 0s',
     ...PAUSES.map((pause, i) => `at ${startOf(i)}s freeze ${SUBJECT}; at ${startOf(i) + pause}s thaw ${SUBJECT}`),
   ].join('; '),
   steps: [

@@ -133,7 +133,7 @@ const lesson = {
       'the suspicion.',
   },
   scenario:
-    'gossip 6; protocol consul; nodes 8; seed 14048; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
+    'gossip 8; protocol consul; nodes 8; seed 14048; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
   view: {
     places: { 1: [54, 10], 2: [31, 27], 3: [77, 27], 8: [17, 74], 6: [36, 84], 5: [54, 84], 7: [72, 84], 4: [89, 74] },
     upright: { 1: [42, 6], 2: [68, 38], 3: [88, 6], 8: [14, 68], 6: [36, 93], 5: [62, 93], 7: [88, 93], 4: [87, 56] },

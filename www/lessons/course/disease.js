@@ -129,7 +129,7 @@ export default {
       'At 2, about 6,000 messages miss about 45 nodes. Going on to 3 costs 2,000 more messages and still misses ' +
       'about 15.',
   },
-  scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 10; set mode push; set clock rounds; set stop coin; set k ${K}`,
+  scenario: `gossip 8; protocol rumor; nodes ${NODES}; seed 10; set mode push; set clock rounds; set stop coin; set k ${K}`,
   view: { color: 'spreading' },
   show: ['stage', { kind: 'plot', plot: 'states' }],
   steps: [

@@ -69,7 +69,7 @@ export default {
       'Two rounds, in about one try in five. The count can at most double in a round, so both messages of round 2 ' +
       'must reach new nodes.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 4; seed 42810; set mode push; set clock rounds',
+  scenario: 'gossip 8; protocol rumor; nodes 4; seed 42810; set mode push; set clock rounds',
   steps: [
     { name: 'talk', does: ['inject 1 {pizza}'] },
     { name: 'guess', ...ROUND, asks: ['few', 'some', 'many'] },

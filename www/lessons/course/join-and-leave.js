@@ -111,7 +111,7 @@ export default {
   },
   terms: ['membership'],
   scenario:
-    `gossip 6; protocol swim; nodes ${NEW}; seed 1; set absent 1; set detector suspicion; set indirect-checks 2; ` +
+    `gossip 8; protocol swim; nodes ${NEW}; seed 1; set absent 1; set detector suspicion; set indirect-checks 2; ` +
     'set tcp-fallback false',
   view: { places: joining(), upright: UPRIGHT, color: 'aware', traffic: { kinds: [] } },
   steps: [

@@ -58,7 +58,7 @@ export default {
       '1 s on this slider. B was written 2 s after A, so it keeps the higher timestamp as long as clock 1 is less ' +
       'than 2 s ahead.',
   },
-  scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge last-writer; set mode push; set latency 600ms',
+  scenario: 'gossip 8; protocol anti-entropy; nodes 2; seed 1; set merge last-writer; set mode push; set latency 600ms',
   show: [HISTORY],
   steps: [
     { name: 'first', does: [SYNCHRONIZED, 'partition 1 | 2', 'inject 1'], until: '2 s', duration: 2 },

@@ -97,7 +97,7 @@ const lesson = {
       'crash now takes twice as long to detect.',
   },
   terms: ['partition', 'failover'],
-  scenario: 'gossip 6; protocol redis; nodes 6; seed 127; set node-timeout 2s',
+  scenario: 'gossip 8; protocol redis; nodes 6; seed 127; set node-timeout 2s',
   view: {
     places: { 1: [29, 48], 4: [52, 48], 2: [76, 14], 3: [76, 82] },
     upright: { 1: [82, 6], 4: [82, 56], 2: [14, 62], 3: [82, 92] },

@@ -102,7 +102,7 @@ export default {
     nextAnswer: 'Turn on Anti-entropy, which never stops. A rumor alone reaches all 16 in only about one run in ten.',
   },
   scenario:
-    `gossip 6; protocol rumor; nodes ${NODES}; seed 3026; set mode push; set stop sends; set k 4; set loss 50%; ` +
+    `gossip 8; protocol rumor; nodes ${NODES}; seed 3026; set mode push; set stop sends; set k 4; set loss 50%; ` +
     'set repair-interval 2s; set clock rounds',
   view: { counts: false },
   steps: [

@@ -63,7 +63,7 @@ export default {
       'Inject twice: node 1 then counts 3, and node 2 counts 2. Node 1 reads only 4 until the merge brings node 2’s ' +
       'second increment.',
   },
-  scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
+  scenario: 'gossip 8; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
   steps: [
     {
       name: 'add',

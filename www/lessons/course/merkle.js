@@ -71,7 +71,7 @@ export default {
       'leaves still match.',
   },
   scenario:
-    'gossip 6; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare merkle; set merkle-fanout 2; ' +
+    'gossip 8; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare merkle; set merkle-fanout 2; ' +
     `set merkle-depth ${DEPTH}; set keys 20; set latency 50ms`,
   show: [TREES],
   steps: [

@@ -50,7 +50,7 @@ export default {
       'Pause, inject, and kill node 1 before it tells anyone. Once two nodes have the update, no single crash stops ' +
       'it.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 4; seed 590; set mode push; set clock rounds',
+  scenario: 'gossip 8; protocol rumor; nodes 4; seed 590; set mode push; set clock rounds',
   view: { counts: false, traffic: { kinds: [] } },
   steps: [
     { name: 'meet', does: ['inject 1 {pizza}'], until: 'all know', duration: 4, view: { paths: true, traffic: null } },

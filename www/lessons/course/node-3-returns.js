@@ -54,7 +54,7 @@ export default {
       'Kill three nodes, inject, and restart one. Two pulls in three then go to a dead peer, so it usually has to ' +
       'ask again.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 4; seed 184; set mode push; set clock rounds',
+  scenario: 'gossip 8; protocol rumor; nodes 4; seed 184; set mode push; set clock rounds',
   view: { counts: false },
   steps: [
     {

@@ -116,7 +116,7 @@ export default {
       'Yes, within about 2 s. Node 3 still has the update and hands it to the master, and the others get it with ' +
       'their next poll.',
   },
-  scenario: `gossip 6; protocol central; nodes ${NODES}; seed 1; set latency 100ms..200ms`,
+  scenario: `gossip 8; protocol central; nodes ${NODES}; seed 1; set latency 100ms..200ms`,
   steps: [
     {
       name: 'poll',

@@ -97,7 +97,7 @@ export default {
       'again. Serf and Consul retry by themselves.',
   },
   scenario:
-    'gossip 6; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +
+    'gossip 8; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +
     'set detector suspicion; set tcp-fallback false',
   view: {
     places: { 1: [50, 10], 2: [72, 26], 3: [72, 76], 4: [26, 52], 5: [50, 92] },

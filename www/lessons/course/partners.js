@@ -57,7 +57,7 @@ export default {
       'Kill a neighbor of each dead node, such as nodes 5 and 11. A link skips only one node, so two gaps of two ' +
       'nodes split the ring, and the update stays on its side.',
   },
-  scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 7; topology ring; set mode push-pull`,
+  scenario: `gossip 8; protocol rumor; nodes ${NODES}; seed 7; topology ring; set mode push-pull`,
   view: { places: PLACES, paths: 'plain', counts: false, traffic: { kinds: [] } },
   steps: [
     { name: 'ring' },

@@ -89,7 +89,7 @@ export default {
       'No. A restart keeps a node’s data, so the corrupt version comes back, and only wiping all three nodes at ' +
       'once removes it.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 3; seed 1; set mode push-pull; set stop never; set checksum off',
+  scenario: 'gossip 8; protocol rumor; nodes 3; seed 1; set mode push-pull; set stop never; set checksum off',
   view: {
     places: { 1: [32, 18], 2: [66, 18], 3: [49, 84] },
     upright: { 1: [14, 22], 2: [86, 36], 3: [30, 76] },

@@ -149,7 +149,7 @@ export default {
       '50 bytes on this slider. Pull’s requests do not shrink with the update, so below that they outweigh its ' +
       'savings.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 12; seed 6; set mode push; set clock rounds',
+  scenario: 'gossip 8; protocol rumor; nodes 12; seed 6; set mode push; set clock rounds',
   steps: [
     { name: 'start', on: SMALL, does: ['inject 1 {pizza}'], until: '9 know', duration: 6 },
     { name: 'guess', on: SMALL, asks: ['push', 'pull', 'same'], view: { focus: WAITING } },

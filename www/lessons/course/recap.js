@@ -47,7 +47,7 @@ export default {
       'account balances). Systems that need both combine gossip with voting, as Consul and Redis Cluster do.',
     next: 'Write a gossip node in Python.',
   },
-  scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set mode push-pull; set clock rounds; set latency 300ms`,
+  scenario: `gossip 8; protocol rumor; nodes ${NODES}; seed 1; set mode push-pull; set clock rounds; set latency 300ms`,
   view: { rounds: true },
   steps: [
     { name: 'crash', on: 'main', does: ['kill 1-4', 'inject 9 {pizza}'], until: 'all know', duration: 6 },

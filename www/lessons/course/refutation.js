@@ -72,7 +72,7 @@ export default {
   },
   terms: ['incarnation'],
   scenario:
-    'gossip 6; protocol swim; nodes 4; seed 36; set detector suspicion; set tcp-fallback false; set gossip false',
+    'gossip 8; protocol swim; nodes 4; seed 36; set detector suspicion; set tcp-fallback false; set gossip false',
   view: {
     places: { 1: [34, 18], 2: [66, 18], 3: [66, 82], 4: [34, 82] },
     upright: { 1: [22, 32], 2: [78, 32], 3: [78, 70], 4: [22, 70] },

@@ -64,7 +64,7 @@ export default {
       'and 9.',
   },
   scenario:
-    'gossip 6; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare versions; set keys 16; ' +
+    'gossip 8; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare versions; set keys 16; ' +
     'set value-bytes 1000; set latency 100ms',
   show: [CARDS],
   steps: [

@@ -110,7 +110,7 @@ const lesson = {
       'each election raises, and the higher epoch wins.',
   },
   terms: ['failover', 'pfail'],
-  scenario: 'gossip 6; protocol redis; nodes 6; seed 16; set node-timeout 2s',
+  scenario: 'gossip 8; protocol redis; nodes 6; seed 16; set node-timeout 2s',
   view: {
     places: { 1: [27, 48], 4: [52, 48], 2: [76, 14], 3: [76, 82] },
     upright: { 1: [16, 8], 4: [18, 60], 2: [84, 36], 3: [84, 76] },

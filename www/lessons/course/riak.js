@@ -72,7 +72,7 @@ export default {
       'Yes, typically within about a second. A peer keeps announcing the update with IHAVE, so node 3 asks for it ' +
       'with GRAFT.',
   },
-  scenario: `gossip 6; protocol riak; nodes ${NODES}; seed 1139; set latency 50ms`,
+  scenario: `gossip 8; protocol riak; nodes ${NODES}; seed 1139; set latency 50ms`,
   view: {
     places: { 1: [50, 8], 2: [28, 42], 3: [72, 42], 4: [40, 88], 5: [12, 88], 6: [58, 88] },
     upright: { 1: [55, 8], 2: [18, 36], 3: [88, 44], 4: [40, 68], 5: [10, 90], 6: [68, 90] },

@@ -138,7 +138,7 @@ export default {
       'of pushes φ over the threshold.',
   },
   scenario:
-    `gossip 6; protocol consul; nodes ${NODES}; seed 13; ` +
+    `gossip 8; protocol consul; nodes ${NODES}; seed 13; ` +
     'at 6s isolate 6,17,25; at 6s kill 6,17,25; at 6s freeze 12; at 16s thaw 12',
   view: {
     places: grid(10),

@@ -67,7 +67,7 @@ export default {
     nextAnswer: 'Turn Anti-entropy off. Then partition, inject, and heal only after every node’s sends have run out.',
   },
   scenario:
-    'gossip 6; protocol rumor; nodes 8; seed 20; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +
+    'gossip 8; protocol rumor; nodes 8; seed 20; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +
     'set clock rounds',
   view: {
     places: { 1: [34, 12], 2: [14, 32], 3: [14, 68], 4: [34, 88], 5: [66, 12], 6: [86, 32], 7: [86, 68], 8: [66, 88] },

@@ -97,7 +97,7 @@ export default {
   },
   terms: ['indirectProbe'],
   scenario:
-    'gossip 6; protocol swim; nodes 5; seed 3395; set detector suspicion; set indirect-checks 2; ' +
+    'gossip 8; protocol swim; nodes 5; seed 3395; set detector suspicion; set indirect-checks 2; ' +
     'set tcp-fallback false; set gossip false; set anti-entropy false',
   show: ['stage', CHAIN],
   phone: 'stage',

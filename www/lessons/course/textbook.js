@@ -74,7 +74,7 @@ export default {
       'Yes, all of them. Nodes keep picking new random peers, so a crash wastes some messages but blocks no ' +
       'route.',
   },
-  scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set clock rounds; set mode push; set fanout 2`,
+  scenario: `gossip 8; protocol rumor; nodes ${NODES}; seed 1; set clock rounds; set mode push; set fanout 2`,
   view: { places: PLACES, counts: false, paths: 'plain' },
   views: { tree: treeView },
   steps: [

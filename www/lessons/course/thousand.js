@@ -88,7 +88,7 @@ export default {
       'Typically 100 nodes: 6 rounds instead of 3. The informed nodes multiply, so ten times the nodes adds only 2 ' +
       'or 3 rounds.',
   },
-  scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
+  scenario: `gossip 8; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
   show: ['stage', { kind: 'plot', plot: 'growth' }],
   steps: [
     {

@@ -63,7 +63,7 @@ export default {
       'takes to reach it.',
   },
   scenario:
-    'gossip 6; protocol anti-entropy; nodes 4; seed 12160; set merge tombstones; set grace 20s; set interval 2s',
+    'gossip 8; protocol anti-entropy; nodes 4; seed 12160; set merge tombstones; set grace 20s; set interval 2s',
   show: [HISTORY],
   steps: [
     { name: 'value', does: ['inject 1 {pizza}'], until: '10 s', duration: 3, show: copies('value') },

@@ -92,7 +92,7 @@ export default {
   },
   terms: ['epoch'],
   scenario:
-    'gossip 6; protocol redis; nodes 10; seed 509; set masters 5; set node-timeout 2s; set latency 5ms..15ms; ' +
+    'gossip 8; protocol redis; nodes 10; seed 509; set masters 5; set node-timeout 2s; set latency 5ms..15ms; ' +
     'at 2s kill 1,2',
   view: {
     places: { 1: [15, 12], 2: [85, 12], 3: [50, 8], 4: [52, 52], 5: [50, 86], 6: [15, 52], 7: [85, 52] },

@@ -93,7 +93,7 @@ export default {
     nextAnswer:
       '12 on this slider: 4 rounds instead of 8, for four times the messages per round. Each further peer saves less.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
+  scenario: 'gossip 8; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
   show: ['stage', { kind: 'plot', plot: 'fanouts' }],
   steps: [
     { name: 'spread', on: 'main', does: ['inject 1 {pizza}'], until: 'all know', duration: 5 },

@@ -69,7 +69,7 @@ export default {
       'Typically 3, but that fails in two runs out of five. More whispers make a miss rarer, yet even 5 can miss a ' +
       'child.',
   },
-  scenario: 'gossip 6; protocol rumor; nodes 15; seed 89; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
+  scenario: 'gossip 8; protocol rumor; nodes 15; seed 89; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   views: { tree: treeView },
   show: [TREE],
   view: { counts: false },

@@ -69,7 +69,7 @@ export default {
       'lost heartbeats delays a true verdict just as much.',
   },
   terms: ['failureDetector', 'falsePositive'],
-  scenario: 'gossip 6; protocol heartbeat; nodes 4; seed 1810; set timeout 2s; set loss 20%',
+  scenario: 'gossip 8; protocol heartbeat; nodes 4; seed 1810; set timeout 2s; set loss 20%',
   show: ['stage', WHOLE_RUN],
   view: { traffic: { kinds: [] }, about: 3 },
   steps: [

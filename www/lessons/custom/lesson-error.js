@@ -37,6 +37,8 @@ export class Mistakes {
   /** @type {(Line & { severity: 'add' | 'stop', isDoubt: boolean })[]} */
   #found = [];
   #isLenient;
+  /** Whether the lesson was written for a model that has since been replaced. */
+  isMigrated = false;
 
   constructor(isLenient = false) {
     this.#isLenient = isLenient;
@@ -84,6 +86,17 @@ export class Mistakes {
    */
   doubt(line, text, severity = 'add') {
     this.#found.push({ line, text, severity, isDoubt: true });
+  }
+
+  /**
+   * Notes that the run does not go as the lesson says. A migrated lesson was right when it was written, so it only gets
+   * a warning.
+   * @param {number} line
+   * @param {string} text
+   * @param {'add' | 'doubt'} [otherwise] What it is in any other lesson. A corrected model can change a stored one.
+   */
+  mismatch(line, text, otherwise = 'doubt') {
+    this[this.isMigrated ? 'warn' : otherwise](line, text);
   }
 
   /**

@@ -31,21 +31,24 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
   const slider = { setting, values, initial };
   if (last.options.length > 0) mistakes.add(line, errors.sliderStep);
   else if (values.length < 2 || values.length > MAX_VALUES) mistakes.add(line, errors.sliderValues(MAX_VALUES));
-  else if (!values.includes(initial)) mistakes.add(line, errors.sliderStart(setting));
-  if (mistakes.count > 0) return undefined;
+  // A stored slider may be for a setting that the migration has removed.
+  else if (!values.includes(initial)) mistakes.mismatch(line, errors.sliderStart(setting));
+  if (mistakes.count > 0 || !values.includes(initial)) return undefined;
   const highest = Math.max(...steps.flatMap((step) => [...(step.focus ?? []), ...stagedNodes(step)]));
   const tooSmall = setting === 'nodes' && values.find((value) => Number(value) < highest);
   if (tooSmall) mistakes.doubt(line, errors.sliderNodes(tooSmall, highest));
   const outcomes = new Set();
+  let failures = 0;
   for (const [index, value] of values.entries()) {
     try {
       const moments = await client.ask('rehearse', variedScript({ ...lesson, slider }, setup, index));
       outcomes.add(moments.map(({ at, frame }) => [at, frame.sent, frame.lost, frame.bytes, frame.knows]).join());
       const late = moments.find(({ came }) => !came);
       const wait = steps.find(({ name }) => name === late?.name)?.until;
-      if (late && wait) mistakes.add(line, `${setting} ${value}: ${neverHappens(wait.text, late)}`);
+      if (late && wait) mistakes.mismatch(line, `${setting} ${value}: ${neverHappens(wait.text, late)}`);
     } catch (error) {
-      mistakes.add(line, `${setting} ${value}: ${translated(/** @type {Error} */ (error).message)}`);
+      mistakes.mismatch(line, `${setting} ${value}: ${translated(/** @type {Error} */ (error).message)}`, 'add');
+      failures += 1;
     }
   }
   const override = steps
@@ -53,5 +56,5 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
     .find(({ text }) => setting in settingsAt([{ at: 0, text }]));
   if (override) mistakes[outcomes.size === 1 ? 'doubt' : 'warn'](line, errors.sliderOverridden(setting, override.line));
   else if (outcomes.size === 1) mistakes.warn(line, words.lessonWarnings.sliderSame(setting));
-  return slider;
+  return failures > 0 ? undefined : slider;
 }

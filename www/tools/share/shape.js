@@ -22,6 +22,12 @@ export const recipe = (link) =>
   `<iframe src="${link.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}" title="Gossip Workshop" width="960" height="600" loading="lazy" allow="fullscreen"></iframe>`;
 
 /**
+ * Returns the settings that a protocol once had. Stored addresses name them, and the engine migrates them.
+ * @param {string} protocol
+ */
+const retiredSettings = (protocol) => (['swim', 'serf', 'consul', 'cassandra'].includes(protocol) ? ['model', 'tcp'] : ['tcp']);
+
+/**
  * A run described in the address itself: `?protocol=swim&nodes=50&loss=10%`; null if there is none.
  * @param {URLSearchParams} query @param {import('../../engine/types.js').Catalog} catalog  What else stands in an address is not about a run.
  */
@@ -29,9 +35,10 @@ export function described(query, { protocols }) {
   const name = query.get('protocol') ?? 'rumor';
   const { knobs = [], default_nodes: nodes } = protocols.find((one) => one.name === name) ?? {};
   const basics = ['protocol', 'nodes', 'seed', 'topology'].filter((key) => query.has(key)).map((key) => `${key} ${query.get(key)}`);
-  const settings = knobs.filter((knob) => query.has(knob.name)).map((knob) => `set ${knob.name} ${query.get(knob.name)}`);
+  const known = new Set([...knobs.map((knob) => knob.name), ...retiredSettings(name)]);
+  const settings = [...known].filter((key) => query.has(key)).map((key) => `set ${key} ${query.get(key)}`);
   const lines = [...basics, ...settings];
   // An address that names more than a protocol may depend on the scenario format's own default size.
   if (nodes && query.has('protocol') && lines.length === 1) lines.push(`nodes ${nodes}`);
-  return lines.length > 0 ? `gossip 6\n${lines.map((line) => line.replace(/[\n;#]/g, ' ')).join('\n')}\n` : null;
+  return lines.length > 0 ? `gossip 8\n${lines.map((line) => line.replace(/[\n;#]/g, ' ')).join('\n')}\n` : null;
 }

@@ -84,9 +84,6 @@ export default {
   'Packet loss': 'Paketverlust',
   'The probability that a packet is lost. TCP resends it, so its messages are late. With the rounds or sweep clock, the probability that a whole exchange fails. On real nodes and phones, only datagrams are lost.':
     'Die Wahrscheinlichkeit, dass ein Paket verloren geht. TCP sendet es erneut, seine Nachrichten kommen also später. Beim Takt rounds oder sweep die Wahrscheinlichkeit, dass ein ganzer Austausch misslingt. Auf echten Knoten und Handys gehen nur Datagramme verloren.',
-  'TCP model': 'TCP-Modell',
-  'full: every packet of a connection meets the same network, so loss and partitions delay messages. resend and ideal are legacy models for old files and links: in both, a partition discards messages, and ideal also ignores packet loss. Has no effect on protocols that use only datagrams.':
-    'full: Jedes Paket einer Verbindung geht durch dasselbe Netz, also verzögern Verlust und Partitionen die Nachrichten. resend und ideal sind ältere Modelle für alte Dateien und Links: In beiden verwirft eine Partition Nachrichten, und ideal ignoriert zudem Paketverlust. Ohne Wirkung auf Protokolle, die nur Datagramme nutzen.',
   Duplication: 'Verdopplung',
   'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
     'Die Wahrscheinlichkeit, dass ein Datagramm zweimal ankommt, jede Kopie mit eigener Verzögerung. Ohne Wirkung beim Takt rounds oder sweep.',
@@ -233,9 +230,6 @@ export default {
   'Startup window': 'Startzeitraum',
   'The period over which the initial members were started. Nodes that start together probe and reconnect at the same moments.':
     'Der Zeitraum, in dem die ersten Mitglieder gestartet wurden. Bei gleichzeitig gestarteten Knoten fallen Proben und Reconnects zusammen.',
-  'Timing model': 'Zeitmodell',
-  'measured: timing matches real agents. early: a legacy model for old links, in which all nodes start a probe cycle together and a leave message waits for the next gossip tick.':
-    'measured: Zeitverhalten echter Agenten. early: älteres Modell für alte Links; alle Knoten beginnen ihre Proben gleichzeitig, und ein Austritt wartet auf das nächste Gossip-Intervall.',
   Compression: 'Kompression',
   'Metadata bytes': 'Metadaten in Bytes',
   "The size of each member's metadata, which is included in alive messages and push-pull exchanges.":
@@ -591,8 +585,6 @@ export default {
   'TCP user timeout': 'TCP-User-Timeout',
   'How long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
     'Wie lange gesendete Daten unbestätigt bleiben dürfen, bevor ein Knoten die Verbindung schließt und eine neue öffnet. 0 überlässt die Grenze Linux: etwa 15 Minuten.',
-  'measured: timing and traffic match real clusters. early: a legacy model for old links, which ignores the version, the uptime and the request timeout.':
-    'measured: Zeitverhalten und Verkehr echter Cluster. early: älteres Modell für alte Links, das Version, Laufzeit und Anfrage-Timeout ignoriert.',
   'Maximum local pause': 'Maximale lokale Pause',
   'After a local pause longer than this (such as garbage collection), a node temporarily stops marking peers down.':
     'Nach einer längeren lokalen Pause (etwa Garbage Collection) markiert ein Knoten vorübergehend keine Peers als ausgefallen.',

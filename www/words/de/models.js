@@ -1,5 +1,7 @@
 /** Engine text about the models of real systems: their settings, messages and corrections. */
 export default {
+  'This run was written for an older model of TCP, which has changed: loss and partitions now delay TCP messages. To block only UDP, use “block-udp all”.':
+    'Dieser Lauf wurde für ein älteres TCP-Modell geschrieben, das sich geändert hat: Verlust und Partitionen verzögern jetzt TCP-Nachrichten. Um nur UDP zu sperren, nutze „block-udp all“.',
   'The memberlist model was corrected: traffic now accounts for TCP overhead and LZW compression.':
     'Das memberlist-Modell wurde korrigiert: Der Datenverkehr berücksichtigt jetzt TCP-Overhead und LZW-Kompression.',
   'The Consul model was corrected: it now has leader elections, retries and autopilot.':

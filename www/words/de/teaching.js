@@ -145,7 +145,7 @@ export default {
     sliderOverridden: (/** @type {string} */ name, /** @type {number} */ line) =>
       `Zeile ${line} setzt „${name}“ neu und übergeht so den Schieberegler.`,
     unclosed: 'Schließe diesen Codeblock mit ```.',
-    setup: 'Unter den Titel gehört ein ```gossip-Block, der mit „gossip 6“ beginnt.',
+    setup: 'Unter den Titel gehört ein ```gossip-Block, der mit „gossip 8“ beginnt.',
     notSetup: 'Hier stehen protocol, nodes, seed, topology und set. Befehle gehören in einen „##“-Schritt.',
     value: 'Gib Name und Wert an: „set fanout 2“.',
     option: 'Schreib Antworten als „- [ ] Falsch“ oder „- [x] Richtig“.',

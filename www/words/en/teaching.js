@@ -139,7 +139,7 @@ export default {
     sliderOverridden: (/** @type {string} */ name, /** @type {number} */ line) =>
       `Line ${line} sets “${name}” again, which overrides the slider.`,
     unclosed: 'Close this code block with ```.',
-    setup: 'The title needs a ```gossip block below it that starts with “gossip 6”.',
+    setup: 'The title needs a ```gossip block below it that starts with “gossip 8”.',
     notSetup: 'This block takes protocol, nodes, seed, topology and set. Put commands in a “##” step.',
     value: 'Give a name and a value: “set fanout 2”.',
     option: 'Write each answer as “- [ ] Wrong” or “- [x] Correct”.',

@@ -85,9 +85,6 @@ export default {
   'Packet loss': 'Pérdida de paquetes',
   'The probability that a packet is lost. TCP resends it, so its messages are late. With the rounds or sweep clock, the probability that a whole exchange fails. On real nodes and phones, only datagrams are lost.':
     'La probabilidad de que se pierda un paquete. TCP lo reenvía, así que sus mensajes llegan tarde. Con el reloj rounds o sweep, la probabilidad de que falle un intercambio entero. En nodos reales y móviles solo se pierden datagramas.',
-  'TCP model': 'Modelo de TCP',
-  'full: every packet of a connection meets the same network, so loss and partitions delay messages. resend and ideal are legacy models for old files and links: in both, a partition discards messages, and ideal also ignores packet loss. Has no effect on protocols that use only datagrams.':
-    'full: todos los paquetes de una conexión pasan por la misma red, así que las pérdidas y las particiones retrasan los mensajes. resend e ideal son modelos anteriores para archivos y enlaces antiguos: en ambos, una partición descarta los mensajes, e ideal además ignora la pérdida de paquetes. No afecta a los protocolos que solo usan datagramas.',
   Duplication: 'Duplicación',
   'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
     'La probabilidad de que un datagrama llegue dos veces, cada copia con su retraso. No tiene efecto con el reloj rounds o sweep.',
@@ -233,9 +230,6 @@ export default {
   'Startup window': 'Ventana de arranque',
   'The period over which the initial members were started. Nodes that start together probe and reconnect at the same moments.':
     'El periodo en el que arrancaron los miembros iniciales. Los nodos que arrancan juntos sondean y reconectan a la vez.',
-  'Timing model': 'Modelo de tiempos',
-  'measured: timing matches real agents. early: a legacy model for old links, in which all nodes start a probe cycle together and a leave message waits for the next gossip tick.':
-    'measured: tiempos de agentes reales. early: modelo anterior para enlaces antiguos; todos empiezan a sondear a la vez y una salida espera al siguiente intervalo de gossip.',
   Compression: 'Compresión',
   'Metadata bytes': 'Bytes de metadatos',
   "The size of each member's metadata, which is included in alive messages and push-pull exchanges.":
@@ -590,8 +584,6 @@ export default {
   'TCP user timeout': 'Espera de usuario de TCP',
   'How long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
     'Cuánto pueden seguir sin confirmar los datos enviados antes de que un nodo cierre la conexión y abra otra. 0 deja el límite a Linux: unos 15 minutos.',
-  'measured: timing and traffic match real clusters. early: a legacy model for old links, which ignores the version, the uptime and the request timeout.':
-    'measured: tiempos y tráfico de clústeres reales. early: modelo anterior para enlaces antiguos, que ignora la versión, el tiempo en marcha y la espera de una petición.',
   'Maximum local pause': 'Pausa local máxima',
   'After a local pause longer than this (such as garbage collection), a node temporarily stops marking peers down.':
     'Tras una pausa local más larga (como una recolección de basura), el nodo deja temporalmente de marcar a otros como caídos.',

@@ -1,5 +1,7 @@
 /** Engine text about the models of real systems: their settings, messages and corrections. */
 export default {
+  'This run was written for an older model of TCP, which has changed: loss and partitions now delay TCP messages. To block only UDP, use “block-udp all”.':
+    'Esta ejecución se escribió para un modelo de TCP anterior, que ha cambiado: ahora las pérdidas y las particiones retrasan los mensajes TCP. Para bloquear solo UDP, usa «block-udp all».',
   'The memberlist model was corrected: traffic now accounts for TCP overhead and LZW compression.':
     'Se corrigió el modelo de memberlist: el tráfico ya tiene en cuenta la sobrecarga de TCP y la compresión LZW.',
   'The Consul model was corrected: it now has leader elections, retries and autopilot.':

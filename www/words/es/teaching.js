@@ -145,7 +145,7 @@ export default {
     sliderOverridden: (/** @type {string} */ name, /** @type {number} */ line) =>
       `La línea ${line} vuelve a fijar «${name}» y anula el control deslizante.`,
     unclosed: 'Cierra este bloque de código con ```.',
-    setup: 'Bajo el título hace falta un bloque ```gossip que empiece con «gossip 6».',
+    setup: 'Bajo el título hace falta un bloque ```gossip que empiece con «gossip 8».',
     notSetup: 'Aquí van protocol, nodes, seed, topology y set. Pon las órdenes en un paso «##».',
     value: 'Indica nombre y valor: «set fanout 2».',
     option: 'Escribe cada respuesta como «- [ ] Mal» o «- [x] Bien».',
