@@ -7,7 +7,7 @@ use crate::page::{self, INDEX, SINGLE_FILE, WASM};
 use crate::report::{Exception, Outcome, passed, report};
 use crate::shell::{Result, Shell, run};
 use crate::slowest::{self, run_timed};
-use crate::{browsers, dev, engine, lints, local_paths, native, release, tools, units};
+use crate::{browsers, dev, documented, engine, lints, local_paths, native, release, tools, units};
 
 /// The size limit of the one-file page, which includes the compressed engine.
 const MAX_PAGE_BYTES: usize = 5_450_000;
@@ -24,6 +24,7 @@ const STEPS: &[Step] = &[
     Step { name: "integration", lane: Lane::Engine, check: integration, quick: Some(native_quick) },
     Step { name: "libraries", lane: Lane::Engine, check: |shell| passed(native::test_libraries(shell)), quick: None },
     Step { name: "external", lane: Lane::Engine, check: native::test_external, quick: None },
+    Step { name: "documented", lane: Lane::Engine, check: |shell| passed(documented::test(shell)), quick: None },
     // This comes before `lint`, which must wait for the Cargo lock that the native tests hold.
     Step { name: "lint-wasm", lane: Lane::Either, check: lints::clippy_wasm, quick: None },
     Step {
