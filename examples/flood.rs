@@ -141,12 +141,12 @@ fn registry() -> Registry {
 /// Searches for a crash schedule that breaks delivery. Flooding never resends, so a node that is down misses the
 /// update.
 fn find_failure() -> Result<Option<Counterexample>, Box<dyn std::error::Error>> {
-    let setup = scenario::read("gossip 6; protocol flood; nodes 5")?;
+    let setup = scenario::read("gossip 8; protocol flood; nodes 5")?;
     Ok(registry().find_failure(&setup, &Search::new(Promise::Delivery, &[FaultKind::Crash]), 0..1_000)?)
 }
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let mut run = registry().begin(&scenario::read("gossip 6; protocol flood; nodes 20; at 0s inject 1")?)?;
+    let mut run = registry().begin(&scenario::read("gossip 8; protocol flood; nodes 20; at 0s inject 1")?)?;
     run.seek(Instant::from_micros(5_000_000));
     let status = run.status();
     println!("{} of {} nodes have the update after {} messages", status.knows, status.nodes, status.sent);

@@ -6,7 +6,7 @@ use gossip_workshop::sim::scenario;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let registry = Registry::builtin();
-    let mut setup = scenario::read("gossip 6; protocol rumor; nodes 1000; set clock rounds; at 0s inject 1")?;
+    let mut setup = scenario::read("gossip 8; protocol rumor; nodes 1000; set clock rounds; at 0s inject 1")?;
 
     for fanout in 1..=4 {
         setup.knobs.insert("fanout".into(), fanout.to_string());

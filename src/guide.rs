@@ -106,7 +106,7 @@
 //!     }
 //! }
 //!
-//! let setup = scenario::read("gossip 6; protocol flood; nodes 20; topology ring; at 0s inject 1")?;
+//! let setup = scenario::read("gossip 8; protocol flood; nodes 20; topology ring; at 0s inject 1")?;
 //! let mut run = Registry::empty().with(Entry::of::<Flood>()).begin(&setup)?;
 //! run.seek(Instant::from_micros(10_000_000));
 //! assert_eq!(run.status().knows, 20);

@@ -32,7 +32,7 @@ fn a_protocol_that_breaks_a_rule_is_named() {
 #[test]
 fn a_protocol_may_reuse_the_setting_names_of_other_protocols() {
     let mail = registry::BUILTIN.find("mail").expect("direct mail");
-    let setup = scenario::read("gossip 4; protocol mail; nodes 20; at 0s inject 1").expect("a scenario");
+    let setup = scenario::read("gossip 8; protocol mail; nodes 20; at 0s inject 1").expect("a scenario");
     let (plain, commands) = registry::prepare::<Mail>(&setup).expect("a run");
     let others = REGISTRY.iter().flat_map(|entry| entry.info.knobs).filter(|knob| !plain.has(knob.name));
     let numbers = others.map(|knob| Knob { default: "0", kind: Kind::Int(0, 1), ..*knob });

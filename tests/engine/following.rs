@@ -9,7 +9,7 @@ use gossip_workshop::sim::scenario;
 use gossip_workshop::time::{Duration, Instant};
 
 fn begin(text: &str) -> Box<dyn Engine> {
-    registry::BUILTIN.begin(&scenario::read(&format!("gossip 1\n{text}")).expect("a scenario")).expect("a run")
+    registry::BUILTIN.begin(&scenario::read(&format!("gossip 8\n{text}")).expect("a scenario")).expect("a run")
 }
 
 fn millis(millis: u64) -> Instant {

@@ -5,7 +5,7 @@ use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
 
-const CLUSTER: &str = "gossip 1\nnodes 30\nseed 5\nset loss 10%\nat 0s inject 1\nat 12s inject 2\n";
+const CLUSTER: &str = "gossip 8\nnodes 30\nseed 5\nset loss 10%\nat 0s inject 1\nat 12s inject 2\n";
 
 fn begin(text: &str) -> Box<dyn Engine> {
     registry::BUILTIN.begin(&scenario::read(text).expect("a scenario")).expect("a run")
@@ -122,7 +122,7 @@ fn a_saved_run_reopens_with_the_same_digest() {
 #[test]
 #[ignore = "slow"]
 fn a_long_run_stays_within_its_memory_and_seeks_anywhere() {
-    let mut run = begin("gossip 1\nnodes 300\nseed 1\nset fanout 2\nat 0s inject 1\n");
+    let mut run = begin("gossip 8\nnodes 300\nseed 1\nset fanout 2\nat 0s inject 1\n");
     run.advance(second(600), u64::MAX);
     let end = run.digest();
     let mut digests = Vec::new();
@@ -140,7 +140,7 @@ fn a_long_run_stays_within_its_memory_and_seeks_anywhere() {
 fn step_returns_false_once_the_cluster_is_quiet() {
     for clock in ["timers", "rounds"] {
         let mut run =
-            begin(&format!("gossip 1\nnodes 5\nset clock {clock}\nset stop sends\nset k 1\nat 0s inject 1\n"));
+            begin(&format!("gossip 8\nnodes 5\nset clock {clock}\nset stop sends\nset k 1\nat 0s inject 1\n"));
         let steps = std::iter::from_fn(|| run.step().then_some(())).take(1_000).count();
         assert!((2..100).contains(&steps), "{clock}: {steps} steps");
         assert!(run.now() >= second(10) && run.now() < second(60));
@@ -194,7 +194,7 @@ fn a_saved_run_keeps_all_branches_including_nested_ones() {
     assert_eq!(futures(&mut *opened), futures(&mut *run), "{shared}");
     for (commands, digest) in futures(&mut *opened) {
         let commands: Vec<_> = commands.iter().map(|command| format!("at {command}\n")).collect();
-        let mut straight = begin(&format!("gossip 1\nnodes 30\nseed 5\nset loss 10%\n{}", commands.concat()));
+        let mut straight = begin(&format!("gossip 8\nnodes 30\nseed 5\nset loss 10%\n{}", commands.concat()));
         straight.advance(second(20), u64::MAX);
         assert_eq!(straight.digest(), digest, "{commands:?}");
     }
@@ -203,7 +203,7 @@ fn a_saved_run_keeps_all_branches_including_nested_ones() {
 #[test]
 #[ignore = "slow"]
 fn thousands_of_simultaneous_commands_respect_the_event_budget() {
-    let mut run = begin(&format!("gossip 1\nnodes 1000\n{}", "at 0s set loss 1%\n".repeat(3_000)));
+    let mut run = begin(&format!("gossip 8\nnodes 1000\n{}", "at 0s set loss 1%\n".repeat(3_000)));
     let slices = std::iter::from_fn(|| Some(run.advance(second(0), 10_000))).take_while(|done| *done > 0).count();
     assert!((200..=400).contains(&slices), "{slices} slices");
 }

@@ -67,7 +67,7 @@ fn flags_mean_what_a_scenario_means() {
     let flags = ["--nodes", "50", "--seed", "9", "--set", "fanout=2", "--set", "loss=10%", "--topology", "random 4"];
     let commands = ["--at", "0s inject 1", "--at", "1s kill 10%", "--at", "8s restart all empty"];
     let run = json(&[&["run", "--until", "20s", "--json"], &flags[..], &commands[..]].concat());
-    let text_form = "gossip 1;nodes 50;seed 9;set fanout 2;set loss 10%;topology random 4;\
+    let text_form = "gossip 8;nodes 50;seed 9;set fanout 2;set loss 10%;topology random 4;\
                      at 0s inject 1;at 1s kill 10%;at 8s restart all empty";
     let mut engine = registry::BUILTIN.begin(&scenario::read(text_form).unwrap()).unwrap_or_else(|p| panic!("{p:?}"));
     engine.advance(Instant::from_micros(20_000_000), u64::MAX);
@@ -398,7 +398,7 @@ fn list_shows_every_protocol_and_setting_with_range_and_source() {
 
 #[test]
 fn replay_prints_the_event_log() {
-    let scenario = "gossip 1;nodes 3;at 1s inject 2;at 20s kill 3";
+    let scenario = "gossip 8;nodes 3;at 1s inject 2;at 20s kill 3";
     let output = lab_reading(&["replay", "-"], scenario);
     let story = text(&output);
     for part in ["1s  You: inject 2", "Node 2 wrote “A”", "Node 1 received “A” from node", "20s  Node 3 went down"]
@@ -452,7 +452,7 @@ fn replay_into_a_closed_pipe_is_not_an_error() {
         .stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
     drop(child.stdout.take());
-    child.stdin.take().unwrap().write_all(b"gossip 1;nodes 100;at 0s inject 1").unwrap();
+    child.stdin.take().unwrap().write_all(b"gossip 8;nodes 100;at 0s inject 1").unwrap();
     let output = child.wait_with_output().unwrap();
     assert!(output.status.success());
     assert_eq!(String::from_utf8_lossy(&output.stderr), "");

@@ -125,12 +125,3 @@ fn dropping_direct_mail_under_a_round_clock_says_that_it_arrives_at_once() {
     let mut run = run("protocol mail; set clock rounds; at 0s inject 1", 0);
     assert!(run.command("drop 1 > 2 0us").unwrap_err().message.contains("arrives at once"));
 }
-
-#[test]
-fn only_the_new_commands_need_format_7() {
-    let needs_7 = |statements| scenario::write(&run(statements, 0).setup()).starts_with("gossip 7");
-    for new in ["at 1s cut 1 | 2", "at 1s heal 1 | 2", "at 1s heal 1 > 2", "set clock rounds; at 1s drop 1 > 2"] {
-        assert!(needs_7(new), "{new}");
-    }
-    assert!(!needs_7("at 1s cut 1 > 2; at 2s heal; at 3s drop 1 > 2"));
-}

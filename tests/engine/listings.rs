@@ -20,7 +20,7 @@ const MAX_LINES: usize = 12;
 const MAX_COLUMNS: usize = 42;
 
 fn read(text: &str) -> Setup {
-    scenario::read(&format!("gossip 4; {text}")).unwrap_or_else(|problem| panic!("{text}: {problem:?}"))
+    scenario::read(&format!("gossip 8; {text}")).unwrap_or_else(|problem| panic!("{text}: {problem:?}"))
 }
 
 fn begin(text: &str) -> Box<dyn Engine> {
@@ -112,7 +112,7 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
                 5.0,
             ),
             one("nodes 6; set node-timeout 2s; at 0s cut 1 > 2; at 4s heal", 9.0),
-            one("nodes 6; set tcp full; set version valkey-8.1; at 1s kill 1; at 2s restart 1 empty", 3.0),
+            one("nodes 6; set version valkey-8.1; at 1s kill 1; at 2s restart 1 empty", 3.0),
         ]
         .concat(),
         "dynamo" => [

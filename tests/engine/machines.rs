@@ -7,7 +7,7 @@ use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
 
 fn run(seconds: u64, text: &str) -> Box<dyn Engine> {
-    let setup = scenario::read(&format!("gossip 1\n{text}")).expect("a scenario");
+    let setup = scenario::read(&format!("gossip 8\n{text}")).expect("a scenario");
     let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
     run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
     run
@@ -107,7 +107,7 @@ fn a_link_delay_applies_in_one_direction() {
 #[test]
 fn delays_and_bandwidth_limits_are_refused_under_a_round_clock() {
     for line in ["set handling 1ms", "set capacity 100", "at 1s slow 1 10ms", "at 1s delay 1 > 2 1s"] {
-        let setup = scenario::read(&format!("gossip 1\nset clock rounds\n{line}")).expect("a scenario");
+        let setup = scenario::read(&format!("gossip 8\nset clock rounds\n{line}")).expect("a scenario");
         let problems = registry::BUILTIN.check(&setup).expect_err(line).problems;
         assert!(problems[0].message.contains("round-based clock"), "{problems:?}");
     }

@@ -26,7 +26,7 @@ fn seconds(seconds: u64) -> Instant {
 }
 
 fn play(program: &str, rest: &str) -> Box<dyn Engine> {
-    let setup = scenario::read(&format!("gossip 4; protocol program; nodes 3; seed 1; {rest}")).unwrap();
+    let setup = scenario::read(&format!("gossip 8; protocol program; nodes 3; seed 1; {rest}")).unwrap();
     let mut run = registry::BUILTIN.begin(&Setup { program: program.into(), ..setup }).unwrap();
     run.seek(seconds(6));
     run
@@ -122,7 +122,7 @@ fn any_step_of_a_long_call_can_be_opened() {
 
 #[test]
 fn other_protocols_and_missing_nodes_have_no_calls() {
-    let rumor = registry::BUILTIN.begin(&scenario::read("gossip 4; protocol rumor; nodes 3; seed 1").unwrap()).unwrap();
+    let rumor = registry::BUILTIN.begin(&scenario::read("gossip 8; protocol rumor; nodes 3; seed 1").unwrap()).unwrap();
     assert!(find_call(&*rumor, &CallQuery::default()).unwrap_err().message.contains("Python"));
     let query = CallQuery::latest(NodeId::new(9), seconds(1), Focus::Any);
     assert!(find_call(&*play(GOSSIP, ""), &query).unwrap().is_none());

@@ -2257,8 +2257,6 @@ export type SettingChange = {
   overridden: Array<string>,
   /** The commands that were dropped from `after` because they are now invalid, as when their node no longer exists. */
   skipped: Array<string>,
-  /** Whether the original run used the models of an earlier release. */
-  is_updated: boolean,
   /** The validation errors for the new value. */
   problems: Array<Problem>, };
 

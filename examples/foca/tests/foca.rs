@@ -5,7 +5,7 @@ gossip_workshop::contract_tests!(Registry::empty().with(gossip_foca::FOCA));
 
 #[test]
 fn a_crashed_node_is_suspected_then_declared_dead_and_rejoins() {
-    let setup = scenario::read("gossip 6; protocol foca; nodes 6; at 5s kill 3; at 30s restart 3").unwrap();
+    let setup = scenario::read("gossip 8; protocol foca; nodes 6; at 5s kill 3; at 30s restart 3").unwrap();
     let mut run = gossip_foca::registry().begin(&setup).unwrap();
     let mut beliefs = Vec::new();
     for second in 0..40 {

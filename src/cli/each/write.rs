@@ -2,7 +2,7 @@
 //!
 //! Each run is appended to `FILE.partial` when it ends. `FILE` is replaced, by a rename, only when all have ended.
 
-use super::{AFTER, BEFORE, ERROR, Outcomes, SeedResult, Sweep};
+use super::{AFTER, BEFORE, EARLY_METRICS, ERROR, Outcomes, SeedResult, Sweep};
 use crate::cli::console::{Crashes, ProgramError};
 use crate::cli::output::{csv_error, text_cell};
 use crate::cli::progress;
@@ -20,9 +20,6 @@ use std::sync::Mutex;
 
 /// Paths that refer to an open stream, even if it was redirected to a regular file.
 const STREAMS: [&str; 3] = ["/dev/stdout", "/dev/stderr", "/dev/fd"];
-
-/// How many metrics precede the columns in [`AFTER`]. The rest follow them, so that no column ever changes its position.
-const EARLY_METRICS: usize = 33;
 
 pub struct RunsFile<'a> {
     path: &'a Path,

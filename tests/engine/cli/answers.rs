@@ -2,7 +2,7 @@
 
 use super::Lab;
 
-const NO_LEADER: &str = "gossip 5; protocol consul; nodes 4; set latency 0.2ms..1ms
+const NO_LEADER: &str = "gossip 8; protocol consul; nodes 4; set latency 0.2ms..1ms
     at 20s kill 2; at 80s kill 1; at 90s restart 2; at 200s inject 4";
 
 /// Autopilot removed server 2, so only manual recovery helps: <https://github.com/hashicorp/consul/issues/15940>.
@@ -29,12 +29,12 @@ fn a_write_that_waits_at_a_paused_node_is_no_success() {
 #[test]
 fn replay_logs_an_election_and_the_answer_to_ask() {
     let lab = Lab::new("consul-log");
-    lab.write("ask.gossip", "gossip 5; protocol consul; nodes 5; at 5s ask 5 1");
+    lab.write("ask.gossip", "gossip 8; protocol consul; nodes 5; at 5s ask 5 1");
     // Three services are assigned round-robin.
     assert!(
         lab.text("replay ask.gossip --until 8s").contains("Node 5 replies: service 1 in datacenter 1: on nodes 1, 4")
     );
-    lab.write("kill.gossip", "gossip 5; protocol consul; nodes 5; at 5s kill 1");
+    lab.write("kill.gossip", "gossip 8; protocol consul; nodes 5; at 5s kill 1");
     assert!(lab.text("replay kill.gossip --until 60s").contains("is elected leader with 2 of 3 votes"));
 }
 
@@ -43,7 +43,7 @@ fn replay_logs_an_election_and_the_answer_to_ask() {
 #[ignore = "slow"]
 fn redis_says_that_it_never_recovered() {
     let lab = Lab::new("redis-outage");
-    lab.write("case.gossip", "gossip 5; protocol redis; nodes 6; at 20s kill 1,4; at 25s restart 4");
+    lab.write("case.gossip", "gossip 8; protocol redis; nodes 6; at 20s kill 1,4; at 25s restart 4");
     let table = lab.text("run --scenario case.gossip");
     assert!(table.contains("0 of 3 shards are served") && table.contains("never recovered"), "{table}");
     assert_eq!(lab.json("run --scenario case.gossip")["question"]["reason"], "replica-not-synced");

@@ -38,10 +38,3 @@ fn saved_runs_keep_their_protocols_and_topologies() {
         assert_eq!(lab.text(&format!("summarize runs.csv {form}")), text);
     }
 }
-
-#[test]
-fn comparing_protocols_from_an_old_file_notes_that_current_models_are_used() {
-    let lab = Lab::new("compare-old");
-    lab.write("old.gossip", "gossip 5; protocol swim");
-    assert!(lab.exits(0, "sweep old.gossip --protocol swim,serf --runs 1").1.contains("on the current models"));
-}

@@ -65,7 +65,7 @@ fn every_protocol_refuses_more_nodes_than_its_documented_limit() {
     for name in registry::REGISTRY.iter().map(|entry| entry.info.name) {
         let row = LIMITS.lines().find(|line| line.contains("Nodes: ") && line.contains(&format!("`{name}`")));
         let limit: u32 = row.expect(name).split('|').nth(3).unwrap().trim().replace(',', "").parse().unwrap();
-        let setup = scenario::read(&format!("gossip 4; protocol {name}; nodes {}", limit + 1)).unwrap();
+        let setup = scenario::read(&format!("gossip 8; protocol {name}; nodes {}", limit + 1)).unwrap();
         let message = registry::BUILTIN.check(&setup).unwrap_err().problems[0].message.replace(',', "");
         assert!(message.contains(&limit.to_string()), "{name}: {message}");
     }

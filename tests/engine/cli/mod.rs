@@ -8,6 +8,7 @@ mod edge_lists;
 mod find_failure;
 mod guesses;
 mod limits;
+mod migration;
 mod node_names;
 mod output;
 mod preset;

@@ -17,11 +17,10 @@ fn line_of(names: &[&str]) -> String {
 }
 
 #[test]
-fn names_are_saved_as_format_8_and_leave_the_digest_alone() {
+fn names_are_saved_and_leave_the_digest_alone() {
     let named = scenario::read(SAVED).unwrap();
     assert_eq!(named.topology, read(&line_of(&["Ann", "Bob Lee", "Zoë"])).unwrap().named_topology);
     let plain = Registry::builtin().with_setting(&named, "topology", "lists 1:2 2:1,3 3:2").unwrap();
-    assert!(scenario::write(&plain).starts_with("gossip 1\n"));
     let [mut named, mut plain] = [named, plain].map(|setup| registry::BUILTIN.begin(&setup).unwrap());
     assert_eq!(scenario::write(&named.setup()), SAVED);
     for run in [&mut named, &mut plain] {

@@ -43,7 +43,7 @@ fn control_characters_never_reach_the_terminal() {
     const CONTROLS: [char; 3] = ['\x1b', '\u{9b}', '\u{202e}'];
     let lab = Lab::new("controls");
     let word = "a\x1b[2K\u{9b}\u{202e}φ";
-    lab.write("word.gossip", format!("gossip 1\nat 1s inject 1 {word}"));
+    lab.write("word.gossip", format!("gossip 8\nat 1s inject 1 {word}"));
     lab.write("word.csv", lab.read("sweep.csv").replace("all,44", &format!("all,{word}")));
     lab.write(
         "word.py",

@@ -50,7 +50,7 @@ fn summarize_reads_an_old_file_without_seconds_and_says_what_it_cannot_check() {
 #[test]
 fn replay_reports_a_crash() {
     let lab = Lab::new("replay-crash");
-    lab.write("crash.gossip", scenario("gossip 4; protocol program; at 1s inject 1", TYPO));
+    lab.write("crash.gossip", scenario("gossip 8; protocol program; at 1s inject 1", TYPO));
     for flags in ["", "--until 5s"] {
         let (out, err) = lab.exits(1, &format!("replay crash.gossip {flags}"));
         assert!(out.contains(": the program crashed on 4 nodes") && err.contains("NameError"), "{out}{err}");
@@ -71,12 +71,12 @@ fn an_empty_or_unused_program_is_pointed_out() {
     let lab = Lab::new("unused");
     let program = lab.read("my_node.py");
     lab.write("blank.py", " \n\t\n");
-    lab.write("unnamed.gossip", scenario("gossip 4; at 1s inject 1", &program));
+    lab.write("unnamed.gossip", scenario("gossip 8; at 1s inject 1", &program));
     for task in ["run", "sweep --runs 1"] {
         lab.refuses(&format!("{task} --program blank.py"), "blank.py is empty");
         lab.refuses(&format!("{task} --protocol swim --program my_node.py"), "does not run programs");
     }
-    lab.write("plain.gossip", scenario("gossip 4; at 1s inject 1", ""));
+    lab.write("plain.gossip", scenario("gossip 8; at 1s inject 1", ""));
     for task in ["run --scenario", "sweep --runs 1 --scenario", "replay"] {
         let (out, err) = lab.exits(0, &format!("{task} unnamed.gossip"));
         assert!(err.contains("Line 3: The program is ignored") && err.contains("use “protocol program”"), "{err}");
@@ -84,9 +84,8 @@ fn an_empty_or_unused_program_is_pointed_out() {
     }
     assert_eq!(lab.exits(0, "run --scenario unnamed.gossip --protocol program").1, "");
     for (text, note) in [
-        (scenario("gossip 4; protocol mail", &program), "because the protocol is “mail”"),
-        (scenario("gossip 2; protocol program", &program), "need “gossip 3”"),
-        (scenario("gossip 4; protocol program", " "), "built-in starter"),
+        (scenario("gossip 8; protocol mail", &program), "because the protocol is “mail”"),
+        (scenario("gossip 8; protocol program", " "), "built-in starter"),
     ] {
         lab.write("saved.gossip", text);
         assert!(lab.exits(0, "replay saved.gossip").1.contains(note), "{note}");

@@ -93,16 +93,6 @@ fn sweep_hash(table: &str) -> String {
 }
 
 #[test]
-fn saved_runs_replay_to_their_digest() {
-    for release in &RELEASES {
-        let lab = lab(release, "runs");
-        for file in release.runs {
-            assert!(lab.text(&format!("replay {file}")).contains("matches the saved run"), "{file}");
-        }
-    }
-}
-
-#[test]
 fn json_output_keeps_its_fields() {
     for release in &RELEASES {
         let lab = lab(release, "json");
@@ -140,16 +130,16 @@ fn the_sweep_column_keeps_its_hash() {
     let release = &RELEASES[0];
     let lab = lab(release, "sweep");
     let hash_of = |flags: &str| {
-        lab.text(&format!("sweep --runs 2 --each each.csv {flags}"));
+        lab.text(&format!("sweep --runs 2 --each each.csv --topology friends.csv {flags}"));
         sweep_hash(&lab.read("each.csv"))
     };
-    assert_eq!(hash_of("--topology friends.csv"), sweep_hash(&fixture(release.commit, "each.csv")));
-    // From the same release, one for each variant of `Until`.
+    assert_eq!(hash_of(""), sweep_hash(&fixture(release.commit, "each.csv")));
+    // From release 0.2.12, one for each variant of `Until`.
     for (flags, hash) in [
-        ("--until all", "f4387d50f14c45ae"),
-        ("--until quiet --cap 90s", "0ae4c981a124beb0"),
-        ("--until 5s", "9d36419ea4b76f94"),
-        ("--protocol swim --at '1s kill 2' --until detected", "72827815a443d905"),
+        ("--until all", "5da025c591a45e5f"),
+        ("--until quiet --cap 90s", "3719c09683df2dc0"),
+        ("--until 5s", "1524dbeff4c60da1"),
+        ("--protocol heartbeat --at '1s kill 2' --until detected", "be6393e73fcae0fd"),
     ] {
         assert_eq!(hash_of(flags), hash, "{flags}");
     }

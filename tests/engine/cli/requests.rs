@@ -67,8 +67,8 @@ fn lookups_that_fail_together_keep_their_services() {
 fn only_consul_refuses_to_force_out_an_unknown_member() {
     let lab = Lab::new("unknown-member");
     let commands = "at 1s kill 6; at 15s force-leave 6 at 1 prune; at 20s force-leave 6 at 1";
-    for (format, protocol, refusals) in [(VERSION, "consul", 1), (5, "consul", 0), (VERSION, "serf", 0)] {
-        lab.write("case.gossip", format!("gossip {format}; protocol {protocol}; nodes 6; {commands}"));
+    for (protocol, refusals) in [("consul", 1), ("serf", 0)] {
+        lab.write("case.gossip", format!("gossip {VERSION}; protocol {protocol}; nodes 6; {commands}"));
         let out = lab.text("replay case.gossip --until 21s");
         assert_eq!(out.matches("refused with “No node found with name '6'”").count(), refusals, "{out}");
     }

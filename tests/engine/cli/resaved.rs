@@ -69,8 +69,8 @@ fn a_damaged_cell_is_named_with_its_line() {
     for (row, name, value, cause) in [
         (0, "run", "trial", "columns are missing: run"),
         (0, "lost", "bytes", "Two columns are named bytes"),
-        (1, "scenario", "gossip 1", "Line 3: Column scenario"),
-        (1, "scenario", "gossip 1;nodes x;seed 1", "Line 3: Column scenario"),
+        (1, "scenario", "gossip 8", "Line 3: Column scenario"),
+        (1, "scenario", "gossip 8;nodes x;seed 1", "Line 3: Column scenario"),
         (2, "bytes", "inf", "Line 5: Column bytes has “inf”"),
         (2, "traffic", "1,5", "Line 5: Column traffic has “1,5”"),
         (2, "seed", "77", "Line 5: The columns seed and scenario"),

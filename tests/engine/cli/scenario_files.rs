@@ -31,14 +31,14 @@ fn a_comment_never_executes() {
         assert_eq!(scenario::read(&format!("gossip {version}\n{body}")).unwrap().commands, ["1s inject 1", "2s heal"]);
     }
     let lab = Lab::new("comments");
-    lab.write("comment.gossip", format!("gossip 1\n{body}"));
+    lab.write("comment.gossip", format!("gossip 8\n{body}"));
     assert!(lab.exits(0, "replay comment.gossip").1.starts_with("note: Line 3"));
     lab.refuses("run --protocol dynamo --at '1s put 1 item a#b'", "cannot contain");
 }
 
 #[test]
 fn errors_count_the_lines_of_the_file() {
-    for text in ["gossip 3\n| a = 1\n| b = 2\n\nnode 5", "gossip 1; nodes 3; seed 2\n# a; b\n\n\nseed 1; set k"] {
+    for text in ["gossip 8\n| a = 1\n| b = 2\n\nnode 5", "gossip 8; nodes 3; seed 2\n# a; b\n\n\nseed 1; set k"] {
         assert!(scenario::read(text).unwrap_err().message.starts_with("Line 5:"), "{text}");
     }
 }
@@ -60,16 +60,16 @@ fn every_invalid_statement_is_named_by_its_line() {
         ("seed 2; at 1s remove 1; set merge union", "Line 3: The merge rule"),
         ("protocol program; | def on_message(a, b):; # comment; |     x = = 1", "Line 5: SyntaxError"),
     ] {
-        lab.write("bad.gossip", format!("gossip 4\n{}\n", statements.replace("; ", "\n")));
+        lab.write("bad.gossip", format!("gossip 8\n{}\n", statements.replace("; ", "\n")));
         for line in ["replay", "run --scenario", "sweep --runs 1 --scenario"] {
             lab.refuses(&format!("{line} bad.gossip"), expected);
         }
     }
-    lab.write("bad.gossip", "gossip 4\nat 1s kill 7\nbranch x seen 2s\nat 1s heal\nat 1s kill 7\n");
+    lab.write("bad.gossip", "gossip 8\nat 1s kill 7\nbranch x seen 2s\nat 1s heal\nat 1s kill 7\n");
     let (_, err) = lab.exits(2, "replay bad.gossip");
     let lines: Vec<_> = err.lines().filter_map(|line| line.split(": ").nth(2)).collect();
     assert_eq!(lines, ["Line 2", "Line 3", "Line 5"]);
-    lab.write("good.gossip", "gossip 4\nnodes 4\nset fanout 2\n");
+    lab.write("good.gossip", "gossip 8\nnodes 4\nset fanout 2\n");
     for flags in ["--nodes 0", "--set fanout=0", "--at '1s kill 9'"] {
         assert!(!lab.exits(2, &format!("run --scenario good.gossip {flags}")).1.contains("Line"), "{flags}");
     }
@@ -79,7 +79,7 @@ fn every_invalid_statement_is_named_by_its_line() {
 fn an_old_run_with_text_values_and_a_merge_rule_names_the_correction() {
     let lab = Lab::new("merge-correction");
     let saved = "# stands at 9000000 us, digest 0123456789abcdef";
-    lab.write("union.gossip", format!("gossip 1\nset merge union\nat 1s inject 1 pizza\n{saved}\n"));
+    lab.write("union.gossip", format!("gossip 8\nset merge union\nat 1s inject 1 pizza\n{saved}\n"));
     for line in ["replay", "run --scenario"] {
         assert!(lab.exits(0, &format!("{line} union.gossip")).1.contains("merge rule now also applies"), "{line}");
     }

@@ -174,7 +174,7 @@ fn counts_what_nodes_say(scenario: &str) {
 #[test]
 fn a_node_that_loses_its_preloaded_data_is_not_counted_as_informed() {
     counts_what_nodes_say(
-        "gossip 1; protocol anti-entropy; nodes 8; seed 1; set compare versions; set preload true; set keys 4; \
+        "gossip 8; protocol anti-entropy; nodes 8; seed 1; set compare versions; set preload true; set keys 4; \
          at 1s rolling all 3 333ms 777ms empty; at 2s inject 1; at 9s kill 2; at 12s restart 2 empty",
     );
 }
@@ -184,7 +184,7 @@ fn a_node_that_loses_its_preloaded_data_is_not_counted_as_informed() {
 #[test]
 fn a_node_with_a_corrupted_version_counts_as_informed_of_later_writes() {
     counts_what_nodes_say(
-        "gossip 1; protocol anti-entropy; nodes 8; seed 1; set checksum false; set budget 2; \
+        "gossip 8; protocol anti-entropy; nodes 8; seed 1; set checksum false; set budget 2; \
          at 1s inject all; at 2s corrupt 1; at 3s inject all; at 5s kill 1-8; at 7s restart all empty; at 9s inject 3",
     );
 }
@@ -196,7 +196,7 @@ fn a_node_with_a_corrupted_version_counts_as_informed_of_later_writes() {
 fn a_corrupted_version_hides_other_keys_of_the_writer_from_digests() {
     let values_agree = |compare: &str, checksum: bool| {
         let text = format!(
-            "gossip 1; protocol anti-entropy; nodes 10; seed 832232243; set compare {compare}; set checksum {checksum}; \
+            "gossip 8; protocol anti-entropy; nodes 10; seed 832232243; set compare {compare}; set checksum {checksum}; \
              set budget 2; set keys 4; set merge union; set order scuttle-breadth; set preload true; \
              at 2s partition 1 | 2-10; at 6s corrupt 3; at 7s inject all; at 8s cut 1-6 > 7-10; at 9s inject all; at 17s heal"
         );

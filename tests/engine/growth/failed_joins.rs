@@ -89,7 +89,6 @@ fn a_consul_agent_that_left_does_not_rejoin_from_its_snapshot() {
         ("at 5s leave 6; at 32s restart 6; at 35s kill 6", false),
         ("at 5s leave 6; at 15s restart 6; at 39s kill 6", true),
         ("at 5s kill 6", true),
-        ("set tcp resend; at 5s leave 6", true),
     ] {
         let run =
             run(&format!("protocol consul; nodes 6; set contacts 1; {history}; at 30s kill 1; at 90s restart 6"), 95);

@@ -48,7 +48,7 @@ fn a_run_and_its_branch_reopen_with_their_added_nodes() {
             digests.push(live.digest());
         }
         let text = scenario::write(&live.setup());
-        assert!(text.starts_with("gossip 7") && text.contains("nodes 6"), "{text}");
+        assert!(text.contains("nodes 6"), "{text}");
         let setup = scenario::read(&text).unwrap();
         registry.check_scenario(&text, &setup).unwrap();
         let mut reopened = registry.begin(&setup).unwrap();

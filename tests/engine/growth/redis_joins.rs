@@ -93,9 +93,7 @@ fn a_forgotten_valkey_node_that_still_runs_meets_the_cluster_again() {
 
 #[test]
 fn one_forget_reaches_every_node_since_redis_7_2() {
-    for (settings, spreads) in
-        [("redis-7.0", false), ("redis-7.2", true), ("valkey-9.1", true), ("redis-7.2; set tcp resend", false)]
-    {
+    for (settings, spreads) in [("redis-7.0", false), ("redis-7.2", true), ("valkey-9.1", true)] {
         let mut run =
             run(&format!("protocol redis; nodes 6; set version {settings}; at 1s kill 6; at 30s forget 6 at 1"), 35);
         assert_eq!(believes(&*run, &[2, 3, 4, 5], 6, Belief::Unknown), spreads, "{settings}");
@@ -119,15 +117,13 @@ fn a_gossiped_forget_spares_a_replicas_master_and_a_new_id() {
 /// `clusterCron` skips a node with the flag NOADDR.
 #[test]
 fn nobody_pings_a_node_whose_address_is_lost() {
-    for (tcp, pings) in [("full", false), ("resend", true)] {
-        let mut run = run(&format!("protocol redis; nodes 6; set tcp {tcp}; at 1s kill 1; at 2s restart 1 empty"), 10);
-        let mut is_contacted = false;
-        for second in (20..=300).step_by(10) {
-            let next = run.log(0, usize::MAX).last().unwrap().index as u64 + 1;
-            run.advance(at(second), u64::MAX);
-            let is_ping = |text: &str| text.starts_with("ping from") && text.contains("to node 1 ");
-            is_contacted |= run.log(next, usize::MAX).iter().any(|line| is_ping(&line.text));
-        }
-        assert_eq!(is_contacted, pings, "{tcp}");
+    let mut run = run("protocol redis; nodes 6; at 1s kill 1; at 2s restart 1 empty", 10);
+    let mut is_contacted = false;
+    for second in (20..=300).step_by(10) {
+        let next = run.log(0, usize::MAX).last().unwrap().index as u64 + 1;
+        run.advance(at(second), u64::MAX);
+        let is_ping = |text: &str| text.starts_with("ping from") && text.contains("to node 1 ");
+        is_contacted |= run.log(next, usize::MAX).iter().any(|line| is_ping(&line.text));
     }
+    assert!(!is_contacted);
 }

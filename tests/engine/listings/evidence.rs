@@ -114,7 +114,7 @@ fn lines_are_highlighted_from_effects_and_variables_without_marks() {
 fn a_protocol_from_another_crate_gets_a_question_without_declaring_any() {
     let registry =
         Registry::empty().with(Entry::of::<PingPong>().with_category(gossip_workshop::report::Category::Spread));
-    let setup = gossip_workshop::sim::scenario::read("gossip 5; protocol ping-pong; nodes 2").unwrap();
+    let setup = gossip_workshop::sim::scenario::read("gossip 8; protocol ping-pong; nodes 2").unwrap();
     let mut run = registry.begin(&setup).unwrap();
     run.command("kill 2").unwrap();
     let question = run.reports().unwrap().questions().questions.remove(0);

@@ -69,7 +69,7 @@ fn no_scenario_breaks_anything_or_takes_long() {
 /// Regression test: a fast clock rounded a 1 µs delay to zero, so the same delay was drawn forever at one instant.
 #[test]
 fn time_advances_under_a_fast_clock() {
-    let text = "gossip 1; protocol rumor; nodes 4; seed 1; set clock poisson; set interval 1ms; at 0s drift all +5%";
+    let text = "gossip 8; protocol rumor; nodes 4; seed 1; set clock poisson; set interval 1ms; at 0s drift all +5%";
     let mut run = registry::BUILTIN.begin(&scenario::read(text).expect("a scenario")).expect("a set-up that runs");
     let end = Instant::ZERO + Duration::from_secs(2);
     run.advance(end, 100_000);

@@ -5,15 +5,11 @@ use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario::{self, VERSION};
 
-fn run_in_format(format: u32, text: &str, seconds: u64) -> Run {
-    let setup = scenario::read(&format!("gossip {format}; protocol cassandra; {text}")).unwrap();
+fn run(text: &str, seconds: u64) -> Run {
+    let setup = scenario::read(&format!("gossip {VERSION}; protocol cassandra; {text}")).unwrap();
     let mut run = registry::BUILTIN.begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
     advance(&mut run, seconds);
     run
-}
-
-fn run(text: &str, seconds: u64) -> Run {
-    run_in_format(VERSION, text, seconds)
 }
 
 fn error(run: &Run, node: u32) -> Option<String> {
@@ -66,12 +62,10 @@ fn a_conflict_that_the_shadow_round_misses_stops_the_node_once_gossip_has_settle
 /// After the shadow round come `Gossiper.waitToSettle` (5 s and three polls of 1 s) and the ring delay of 30 s.
 #[test]
 fn a_joining_node_streams_after_gossip_has_settled_and_a_ring_delay_has_passed() {
-    for (format, streams_at) in [(VERSION, 40), (5, 32)] {
-        let mut run = run_in_format(format, "nodes 6; set absent 1; at 1s join 6", streams_at);
-        assert!(!has_logged(&run, "ask-share"), "format {format}");
-        advance(&mut run, streams_at + 1);
-        assert!(has_logged(&run, "ask-share"), "format {format}");
-    }
+    let mut run = run("nodes 6; set absent 1; at 1s join 6", 40);
+    assert!(!has_logged(&run, "ask-share"));
+    advance(&mut run, 41);
+    assert!(has_logged(&run, "ask-share"));
 }
 
 /// Follows `CassandraDaemon.validateTransportsCanStart`.
