@@ -56,15 +56,15 @@ export function changesOf(events, since, showsVerdict, changesRows) {
  * @returns {Cause[]}
  */
 export function causesIn(changes, { from, to, kind, fate, sent_at: sent, arrives_at: due }) {
-  const indexOf = (/** @type {TraceEvent | undefined} */ send) =>
-    due.findIndex(
-      (at, i) =>
-        at === send?.message?.due &&
-        from[i] === send.node &&
-        to[i] === send.peer &&
-        kind[i] === send.message.kind &&
-        fateOf(fate[i]) === FATE.ARRIVES &&
-        sent[i] >= send.at,
+  const indexOf = (/** @type {TraceEvent | undefined} */ send) => {
+    if (!send?.message) return -1;
+    const { node, peer, message } = send;
+    // TCP delivers in order, so a message may be due long after its packet has arrived.
+    const arrival = message.attempts.find(({ lost, blocked }) => !lost && !blocked)?.due ?? message.due;
+    const isSame = (/** @type {number} */ i) => from[i] === node && to[i] === peer && kind[i] === message.kind;
+    return due.findIndex(
+      (at, i) => at === arrival && isSame(i) && fateOf(fate[i]) === FATE.ARRIVES && sent[i] >= send.at,
     );
+  };
   return changes.map((change) => ({ ...change, message: indexOf(change.message), request: indexOf(change.request) }));
 }
