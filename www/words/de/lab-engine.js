@@ -95,7 +95,6 @@ export default {
   'This is not a scenario. It must start with a version, such as “#”.':
     'Das ist kein Szenario. Es muss mit einer Version beginnen, etwa „#“.',
   'Line #: expected “#”.': 'Zeile #: Erwartet wird „#“.',
-  'Line #: branches need “gossip 2” or later.': 'Zeile #: Zweige gibt es erst ab „gossip 2“.',
   'Line #: unknown keyword “#”. Expected one of: #.': 'Zeile #: Unbekanntes Schlüsselwort „#“. Erlaubt sind: #.',
   '“#” must start with a time, as in “10s kill 3”.': '„#“ muss mit einer Zeit beginnen, wie in „10s kill 3“.',
   '“#” is scheduled beyond the limit of a hundred years.': '„#“ liegt jenseits der Grenze von hundert Jahren.',

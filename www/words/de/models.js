@@ -2,24 +2,8 @@
 export default {
   'This run was written for an older model of TCP, which has changed: loss and partitions now delay TCP messages. To block only UDP, use “block-udp all”.':
     'Dieser Lauf wurde für ein älteres TCP-Modell geschrieben, das sich geändert hat: Verlust und Partitionen verzögern jetzt TCP-Nachrichten. Um nur UDP zu sperren, nutze „block-udp all“.',
-  'The memberlist model was corrected: traffic now accounts for TCP overhead and LZW compression.':
-    'Das memberlist-Modell wurde korrigiert: Der Datenverkehr berücksichtigt jetzt TCP-Overhead und LZW-Kompression.',
-  'The Consul model was corrected: it now has leader elections, retries and autopilot.':
-    'Das Consul-Modell wurde korrigiert: Es enthält jetzt Leader-Wahlen, Wiederholungen und Autopilot.',
-  'The Cassandra model was corrected: round timing, restarts and assassinate now follow its source.':
-    'Das Cassandra-Modell wurde korrigiert: Rundendauer, Neustarts und assassinate folgen jetzt dem Quellcode.',
   'The model was corrected: a paused node now handles commands and closed connections only when it resumes.':
     'Das Modell wurde korrigiert: Ein angehaltener Knoten verarbeitet Befehle und geschlossene Verbindungen jetzt erst, wenn er weiterläuft.',
-  'The Cassandra model was corrected: a joining node now needs the replicas that hold its data, and its peers wait longer for it.':
-    'Das Cassandra-Modell wurde korrigiert: Ein beitretender Knoten braucht jetzt die Repliken mit seinen Daten, und die anderen warten länger auf ihn.',
-  "The Cassandra model was corrected: a coordinator's timestamps no longer go back with its clock.":
-    'Das Cassandra-Modell wurde korrigiert: Die Zeitstempel eines Koordinators laufen nicht mehr mit seiner Uhr zurück.',
-  'The Cassandra model was corrected: a repair now fails while a replica is down.':
-    'Das Cassandra-Modell wurde korrigiert: Eine Reparatur scheitert jetzt, solange eine Replik ausgefallen ist.',
-  'The Cassandra model was corrected: a replica now drops reads and writes that arrive after their timeout.':
-    'Das Cassandra-Modell wurde korrigiert: Eine Replik verwirft jetzt Lese- und Schreibzugriffe, die nach ihrem Timeout ankommen.',
-  'The Valkey model was corrected: a primary now counts its own vote as soon as it suspects a node.':
-    'Das Valkey-Modell wurde korrigiert: Ein Primary zählt seine eigene Stimme jetzt, sobald er einen Knoten verdächtigt.',
   'Can you coordinate a write?': 'Kannst du einen Schreibvorgang koordinieren?',
   'I can coordinate it.': 'Ich kann ihn koordinieren.',
   'I am coordinating it.': 'Ich koordiniere ihn.',
@@ -91,8 +75,6 @@ export default {
   'The Consul model was corrected: an agent now refuses to force out a member that it does not know.':
     'Das Consul-Modell wurde korrigiert: Ein Agent weigert sich jetzt, ein ihm unbekanntes Mitglied für gegangen zu erklären.',
   "No node found with name '#'": 'Kein Knoten namens „#“ gefunden',
-  'The Riak model was corrected: partition assignment and handoff now follow its source.':
-    'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',
   'Name length': 'Namenslänge',
   'The length of a node name in bytes. Every ping carries two names.':

@@ -64,8 +64,6 @@ export default {
   'Invalid line in the recording: “#”.': 'Ungültige Zeile in der Aufzeichnung: „#“.',
   'The program is ignored, because the protocol is “#”. To run it, use “protocol program”.':
     'Das Programm wird ignoriert, weil das Protokoll „#“ ist. Mit „protocol program“ läuft es.',
-  'The program is ignored, because programs need “gossip 3” or later.':
-    'Das Programm wird ignoriert, weil es Programme erst ab „gossip 3“ gibt.',
   'No program was given, so the nodes run the built-in starter.':
     'Es ist kein Programm angegeben, deshalb führen die Knoten das eingebaute Startprogramm aus.',
   'With seed #, the program crashed on node #: #': 'Mit Seed # ist das Programm auf Knoten # abgestürzt: #',

@@ -95,7 +95,6 @@ export default {
   'This is not a scenario. It must start with a version, such as “#”.':
     'Esto no es un escenario. Debe empezar con una versión, como «#».',
   'Line #: expected “#”.': 'Línea #: se esperaba «#».',
-  'Line #: branches need “gossip 2” or later.': 'Línea #: las ramas requieren «gossip 2» o posterior.',
   'Line #: unknown keyword “#”. Expected one of: #.': 'Línea #: palabra clave desconocida «#». Se admiten: #.',
   '“#” must start with a time, as in “10s kill 3”.': '«#» debe empezar con un tiempo, como en «10s kill 3».',
   '“#” is scheduled beyond the limit of a hundred years.': '«#» supera el límite de cien años.',

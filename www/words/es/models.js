@@ -2,24 +2,8 @@
 export default {
   'This run was written for an older model of TCP, which has changed: loss and partitions now delay TCP messages. To block only UDP, use “block-udp all”.':
     'Esta ejecución se escribió para un modelo de TCP anterior, que ha cambiado: ahora las pérdidas y las particiones retrasan los mensajes TCP. Para bloquear solo UDP, usa «block-udp all».',
-  'The memberlist model was corrected: traffic now accounts for TCP overhead and LZW compression.':
-    'Se corrigió el modelo de memberlist: el tráfico ya tiene en cuenta la sobrecarga de TCP y la compresión LZW.',
-  'The Consul model was corrected: it now has leader elections, retries and autopilot.':
-    'Se corrigió el modelo de Consul: ahora incluye elecciones de líder, reintentos y autopilot.',
-  'The Cassandra model was corrected: round timing, restarts and assassinate now follow its source.':
-    'Se corrigió el modelo de Cassandra: las rondas, los reinicios y assassinate ahora siguen su código fuente.',
   'The model was corrected: a paused node now handles commands and closed connections only when it resumes.':
     'Se corrigió el modelo: ahora un nodo en pausa solo atiende los comandos y los cierres de conexión al reanudarse.',
-  'The Cassandra model was corrected: a joining node now needs the replicas that hold its data, and its peers wait longer for it.':
-    'Se corrigió el modelo de Cassandra: ahora un nodo que se une necesita las réplicas que tienen sus datos, y los demás lo esperan más tiempo.',
-  "The Cassandra model was corrected: a coordinator's timestamps no longer go back with its clock.":
-    'Se corrigió el modelo de Cassandra: las marcas de tiempo de un coordinador ya no retroceden con su reloj.',
-  'The Cassandra model was corrected: a repair now fails while a replica is down.':
-    'Se corrigió el modelo de Cassandra: ahora una reparación falla mientras haya una réplica caída.',
-  'The Cassandra model was corrected: a replica now drops reads and writes that arrive after their timeout.':
-    'Se corrigió el modelo de Cassandra: ahora una réplica descarta las lecturas y escrituras que llegan fuera de plazo.',
-  'The Valkey model was corrected: a primary now counts its own vote as soon as it suspects a node.':
-    'Se corrigió el modelo de Valkey: ahora un primario cuenta su propio voto en cuanto sospecha de un nodo.',
   'Can you coordinate a write?': '¿Puedes coordinar una escritura?',
   'I can coordinate it.': 'Puedo coordinarla.',
   'I am coordinating it.': 'La estoy coordinando.',
@@ -91,8 +75,6 @@ export default {
   'The Consul model was corrected: an agent now refuses to force out a member that it does not know.':
     'Se corrigió el modelo de Consul: un agente ahora se niega a expulsar a un miembro que no conoce.',
   "No node found with name '#'": 'No se encontró ningún nodo llamado «#»',
-  'The Riak model was corrected: partition assignment and handoff now follow its source.':
-    'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',
   'Name length': 'Longitud del nombre',
   'The length of a node name in bytes. Every ping carries two names.':

@@ -64,8 +64,6 @@ export default {
   'Invalid line in the recording: “#”.': 'Línea no válida en la grabación: «#».',
   'The program is ignored, because the protocol is “#”. To run it, use “protocol program”.':
     'El programa se ignora porque el protocolo es «#». Para ejecutarlo, usa «protocol program».',
-  'The program is ignored, because programs need “gossip 3” or later.':
-    'El programa se ignora porque los programas requieren «gossip 3» o posterior.',
   'No program was given, so the nodes run the built-in starter.':
     'No se ha indicado ningún programa, así que los nodos ejecutan el programa inicial.',
   'With seed #, the program crashed on node #: #': 'Con la semilla #, el programa falló en el nodo #: #',
