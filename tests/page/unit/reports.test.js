@@ -1,6 +1,7 @@
 // State cards, gauges and graphs, checked against the engine's own log, frames and counters.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
 import { BELIEF } from '../../../www/engine/frame.js';
 import { loadEngine } from '../lessons/engine.js';
 
@@ -18,6 +19,10 @@ function play(run, ...steps) {
   return run;
 }
 
+/** On a connection that stays open, a packet's size includes its acknowledgment, and a card's does not. */
+const TCP_ACK_BYTES = 52;
+const keepsConnections = (run) => ['redis', 'dynamo', 'cassandra', 'riak'].includes(run.protocol().name);
+
 const range = (count) => Array.from({ length: count }, (_, i) => i + 1);
 const texts = (row) => row.items.map(({ text }) => text);
 const data = (card) => card.rows.filter(({ section }) => section === 'data');
@@ -27,6 +32,26 @@ const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 function flights(run) {
   const { from, to, kind, sent_at } = run.frame(0);
   return Array.from(from, (_, i) => ({ from: from[i], to: to[i], kind: kind[i], sent_at: sent_at[i] }));
+}
+
+/** Returns each message as its protocol sent it. */
+function sendsOf(run) {
+  const job = run.trace(0, new Uint32Array(), 100_000);
+  job.advance(run.now(), 1_000_000);
+  return job.events(run, 0).filter(({ at, message }) => message && at > 0);
+}
+
+const nameOf = ({ node, peer, at, message }) => ({ from: node, to: peer, kind: message.kind, sent_at: at });
+
+/** Returns the last eight messages that left at once, each in one packet. */
+function wholeMessages(run) {
+  const packets = flights(run);
+  const names = sendsOf(run)
+    .filter(({ message }) => message.attempts.length === 0)
+    // The only packet of a message that found no connection is a SYN.
+    .filter(({ message }) => !keepsConnections(run) || message.delivery === 'delivered')
+    .map(nameOf);
+  return names.filter((name) => packets.some((packet) => isDeepStrictEqual(packet, name))).slice(-8);
 }
 
 function beliefAt(run, at, observer, subject) {
@@ -70,7 +95,7 @@ for (const { name, deeds, knobs } of glue.catalog().protocols) {
   test(`${name}: every message has a card, with the size and outcome that the engine recorded`, () => {
     const run = start(scenario, ...steps);
     const cards = run.contents({ nodes: range(6), since: 1, limit: 10_000 });
-    const sent = flights(run).filter(({ sent_at }) => sent_at > 0);
+    const sent = sendsOf(run).map(nameOf);
     assert.ok(sent.length > 0);
     assert.deepEqual(
       cards.map(({ from, to, kind, sent_at }) => ({ from, to, kind, sent_at })),
@@ -80,9 +105,14 @@ for (const { name, deeds, knobs } of glue.catalog().protocols) {
       cards.filter(({ title, rows }) => !title && rows.length === 0),
       [],
     );
-    for (const one of sent.slice(-8)) {
-      const [[card], message] = [run.contents(one), run.message(one.from, one.to, one.kind, one.sent_at)];
-      assert.equal(card.bytes, message.bytes);
+    // Under loss, TCP sends a message as segments, whose sizes and times are their own.
+    const whole = [run, start(scenario.replace('loss 10%', 'loss 0%'), ...steps)].flatMap((one) =>
+      wholeMessages(one).map((message) => [one, message]),
+    );
+    assert.ok(whole.length > 0);
+    for (const [engine, one] of whole) {
+      const [[card], message] = [engine.contents(one), engine.message(one.from, one.to, one.kind, one.sent_at)];
+      assert.equal(card.bytes + (keepsConnections(engine) ? TCP_ACK_BYTES : 0), message.bytes);
       assert.equal(card.outcome === 'in-flight', message.ended_at === null);
     }
   });

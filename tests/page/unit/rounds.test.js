@@ -78,7 +78,7 @@ test('Chart’s axis includes an earlier run with longer rounds', async () => {
     ['5s', '1s'].map((interval) => FreePlay.start(`nodes 12; set interval ${interval}; at 0s inject 1`)),
   );
   for (const page of [slow, fast]) await page.run.seek(100 * SECOND);
-  const app = Object.create(slow);
+  const app = Object.assign(Object.create(slow), { catalog: { protocols: [slow.protocol] } });
   const chart = new SpreadView(app);
   await chart.record();
   Object.setPrototypeOf(app, fast);

@@ -10,7 +10,7 @@ import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
 
 const kind = 'sequence';
 const SPLIT_VOTE =
-  'protocol redis; nodes 10; seed 256; set masters 5; set node-timeout 2s; set latency 5ms..15ms; at 2s kill 1,2';
+  'protocol redis; nodes 10; seed 509; set masters 5; set node-timeout 2s; set latency 5ms..15ms; at 2s kill 1,2';
 const arrows = ({ markup }) =>
   [...markup.matchAll(/data-message="(.*?)" data-from="(\d+)" data-to="(\d+)" data-delivery="(\w+)"/g)].map((match) =>
     match.slice(1).join(),
@@ -18,9 +18,11 @@ const arrows = ({ markup }) =>
 const messages = (events, clock) =>
   events
     .filter(({ message, at }) => message && at <= clock)
-    .map(({ name, node, peer, message }) =>
-      [name, node, peer, message.due > clock ? 'pending' : message.delivery].join(),
-    );
+    .map(({ name, node, peer, message }) => {
+      const isBlocked = message.attempts.findLast(({ sent }) => sent <= clock)?.blocked;
+      const delivery = message.due > clock ? 'pending' : message.delivery;
+      return [name, node, peer, delivery === 'pending' && isBlocked ? 'waiting' : delivery].join();
+    });
 
 for (const protocol of everyNth(3, PROTOCOLS)) {
   test(`${protocol}: the diagram draws the messages of the trace, in causal order`, async () => {
@@ -112,8 +114,9 @@ test('messages wait at every node that resumes in a shared row', async () => {
   const drops = arrows
     .map((arrow) => /d="M[\d.]+ ([\d.]+)L[\d.]+ ([\d.]+)/.exec(arrow))
     .map(([, from, to]) => to - from);
-  // The last two are sent after the pause.
-  assert.deepEqual(drops.slice(0, -2), [7, 7, 7, 7, 7, 7]);
+  const sentAt = drawn.all(/data-sent="(\d+)"/g);
+  const beforeThaw = drops.filter((_, i) => sentAt[i] < 3e6);
+  assert.deepEqual(beforeThaw, [7, 7, 7, 7]);
   assert.match(drawn.markup, /<title>[^<]*2 resumes, [^<]*3 resumes/);
 });
 
@@ -173,7 +176,11 @@ for (const protocol of PROTOCOLS) {
       const sends = data.events.filter(({ message }) => message).slice(-parts.length);
       const ends = parts.map((part, i) => {
         const lines = [...part.split('<g data-arrow')[0].matchAll(/d="M\S+ (\S+)L\S+ ([^"]+)"/g)];
-        assert.doesNotMatch(part.split('</g>')[1], /<path[^>]*d="M[^"]*L/, 'an arrow has a second leg');
+        // A resent message also has a short arrow for its lost try.
+        const afterArrow = part
+          .replace(/<g data-arrow.*?<\/g>(\s*<g data-arrow="lost".*?<\/g>)?/s, '\0')
+          .split('\0')[1];
+        assert.doesNotMatch(afterArrow.split('</g>')[0], /<path[^>]*d="M[^"]*L/, 'an arrow has a second leg');
         return { at: sends[i].arrival?.at, y: Number(lines[0][2]) };
       });
       const arrived = ends.filter(({ at }) => at).sort((a, b) => a.at - b.at || a.y - b.y);

@@ -16,7 +16,7 @@ import { glue, play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
 
 const SPLIT_VOTE =
-  'protocol redis; nodes 10; seed 256; set masters 5; set node-timeout 2s; set latency 5ms..15ms; at 2s kill 1,2';
+  'protocol redis; nodes 10; seed 509; set masters 5; set node-timeout 2s; set latency 5ms..15ms; at 2s kill 1,2';
 
 function paint(scenario, seconds, view = {}, stage = STAGES.lesson) {
   const { engine } = play(scenario, seconds);
@@ -69,15 +69,15 @@ test('a tally lists the votes that have arrived, against the majority of all mas
   const view = { tallies: [6, 7].map((node) => ({ node, id: 'votes' })) };
   const dotsAt = (seconds) => paint(SPLIT_VOTE, seconds, view).scene.attached.panels.map(({ dots }) => dots.join());
   assert.deepEqual(dotsAt(5), []);
-  assert.deepEqual(dotsAt(5.26), ['0,0,0', '0,0,0']);
-  assert.deepEqual(dotsAt(5.3), ['3,5,0', '4,0,0']);
+  assert.deepEqual(dotsAt(5.52), ['0,0,0', '0,0,0']);
+  assert.deepEqual(dotsAt(5.56), ['5,3,0', '4,0,0']);
 });
 
 test('a master’s own suspicion counts as a failure report', () => {
-  const scenario = 'protocol redis; nodes 6; seed 19; set node-timeout 2s; at 2s kill 1';
+  const scenario = 'protocol redis; nodes 6; seed 6; set node-timeout 2s; at 2s kill 1';
   const view = { tallies: [{ node: 2, id: 'failure-reports', subject: 1 }] };
   const dotsAt = (seconds) => paint(scenario, seconds, view).scene.attached.panels.map(({ dots }) => dots.join());
-  assert.deepEqual([3, 4.3, 4.4].map(dotsAt), [[], ['2,0'], ['2,3']]);
+  assert.deepEqual([3, 4.2, 4.4].map(dotsAt), [[], ['2,0'], ['2,3']]);
 });
 
 test('a replica asks for votes at its first check after the ring has run out', () => {
@@ -128,7 +128,7 @@ test('a message and its reply keep apart when both bend around a node', () => {
 
 test('nodes without a place are left out with their messages, and the legend says so', () => {
   const places = { 3: [50, 20], 6: [20, 60] };
-  const { scene, texts } = paint(SPLIT_VOTE, 5.3, { places, dim: [3], trail: true, since: 5e6 });
+  const { scene, texts } = paint(SPLIT_VOTE, 5.56, { places, dim: [3], trail: true, since: 5e6 });
   assert.deepEqual(texts.filter((text) => /^\d+$/.test(text)).sort(), ['3', '6']);
   assert.deepEqual([...new Set(scene.arrows.flatMap(({ message }) => [message.from, message.to]))].sort(), [3, 6]);
   assert.equal(legendOf(scene).at(-1).label, words.marks.omitted(8));

@@ -14,6 +14,9 @@ const LOG_KINDS = {
   restart: ['up'],
   command: ['command'],
 };
+/** The protocols whose first message after an inject goes over TCP. */
+const SENDS_FIRST_BY_TCP = ['consul', 'redis', 'dynamo', 'cassandra', 'riak'];
+const USE_TCP = ['swim', 'serf', ...SENDS_FIRST_BY_TCP];
 const BELIEFS = ['unknown', 'alive', 'suspect', 'dead', 'left'];
 const sends = (events) => events.filter(({ message }) => message);
 const ofKind = (events, wanted) => events.filter(({ kind }) => kind === wanted);
@@ -23,6 +26,20 @@ const story = (events) =>
     .map(({ node, peer, kind, name, belief, message }) =>
       message ? `${node}>${peer} ${name} ${message.delivery}` : `${node} ${belief ?? kind}`,
     );
+
+/** Asserts that the run has recorded a message's packets. TCP sends them once it is connected, and again after a loss. */
+function assertRecorded(engine, { at, node, peer, message }, text) {
+  const { kind, attempts, delivery, due } = message;
+  for (const attempt of attempts) assert.ok(engine.message(node, peer, kind, attempt.sent), text);
+  if (attempts.length > 0) return;
+  const recorded = engine.message(node, peer, kind, at);
+  // A message whose connection never opened has no packet.
+  if (!recorded && delivery !== 'delivered' && USE_TCP.includes(engine.protocol().name)) return;
+  assert.ok(recorded, text);
+  // Two messages sent in one instant can have the same name; the run then finds the first.
+  const isSame = recorded.arrives_at === due && delivery !== 'pending';
+  if (isSame) assert.equal(fateOf(recorded.fate), FATES[delivery], text);
+}
 
 /** Asserts that every event happened in the run, after its cause and its basis. */
 function assertReal(engine, log, events) {
@@ -34,11 +51,7 @@ function assertReal(engine, log, events) {
     const cause = events[event.cause];
     if (event.basis !== null) assert.equal(events[event.basis].node, node, text);
     if (message) {
-      const recorded = engine.message(node, peer, message.kind, at);
-      assert.ok(recorded, text);
-      // Two messages sent in one instant can have the same name; the run then finds the first.
-      const isSame = recorded.arrives_at === message.due && message.delivery !== 'pending';
-      if (isSame) assert.equal(fateOf(recorded.fate), FATES[message.delivery], text);
+      assertRecorded(engine, event, text);
       if (cause) assert.deepEqual([cause.node, cause.at], [node, at], text);
     }
     if (kind === 'receive' && cause)
@@ -86,18 +99,20 @@ for (const protocol of PROTOCOLS) {
     }
   });
 
-  test(`${protocol}: a dropped message is lost, and a link replays the drop`, () => {
+  test(`${protocol}: a dropped message is lost or resent by TCP, and a link replays the drop`, () => {
     const { engine, trace } = traced(`protocol ${protocol}; nodes 6; at 1s inject 2`, 5);
     const { node, peer, name, at, message } = sends(trace()).find((send) => send.at >= 1e6);
     engine.seek(at);
     engine.command(`drop ${node} > ${peer} ${name} ${message.due}us`);
     engine.seek(5e6);
-    const dropped = sends(trace()).filter((send) => send.message.delivery === 'dropped');
+    const isTcp = SENDS_FIRST_BY_TCP.includes(protocol);
+    const isHit = ({ delivery, attempts }) => (isTcp ? attempts[0]?.lost : delivery === 'dropped');
+    const dropped = sends(trace()).filter((send) => isHit(send.message));
     assert.deepEqual(
-      dropped.map((send) => [send.node, send.peer, send.at]),
-      [[node, peer, at]],
+      dropped.map((send) => [send.node, send.peer, send.at, send.message.delivery]),
+      [[node, peer, at, isTcp ? 'delivered' : 'dropped']],
     );
-    assert.deepEqual([engine.frame(0).lost, engine.branches().length], [1, 1]);
+    assert.deepEqual([engine.frame(0).lost, engine.branches().length], [isTcp ? 0 : 1, 1]);
     const shared = new glue.Workshop(glue.parse_scenario(glue.scenario_text(engine.setup())));
     shared.seek(5e6);
     assert.equal(shared.digest(), engine.digest());
