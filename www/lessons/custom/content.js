@@ -80,7 +80,8 @@ export class SlideContent {
     if (isInclude) this.#cursor.mistakes.warn(this.#cursor.line, words.lessonWarnings.skipped);
     const { dialect, mistakes, line } = this.#cursor;
     // Within a sentence, the braces may be the subject, unless the file's own tool reads them.
-    const removesAll = dialect.isAnyOf(['hugo', 'jekyll', 'pandoc']) || !text.replace(syntax.SHORTCODE, '').trim();
+    const removesAll =
+      ['hugo', 'jekyll', 'pandoc'].includes(dialect.name) || !text.replace(syntax.SHORTCODE, '').trim();
     return (isInclude ? '' : text).replace(syntax.SHORTCODE, (typed, ticks) => {
       const isFragment = /^\W+frag/.test(typed);
       if (ticks || !(removesAll || isFragment)) return typed;
