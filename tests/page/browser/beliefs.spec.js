@@ -47,7 +47,7 @@ test('a crash is found out by all, the matrix says each cell, and the stage show
 });
 
 test('a frozen node is wrongly suspected, and everybody sees who began', async ({ page }) => {
-  await stand(page, 34, TEN);
+  await stand(page, 33, TEN);
   await expect(status(page)).toContainText(words.status.suspected(1));
   await expect(node(page, 7)).toHaveText(/paused.*suspected by \d/);
   await page.getByRole('tab', { name: words.workbench.beliefs, exact: true }).click();

@@ -60,8 +60,8 @@ test('the Code tab follows the timeline, a node and a listing', async ({ page })
   await press(page, words.actions.pause[0]);
   await page.getByRole('slider', { name: 'Timeline' }).press('Home');
   await expect(lines(page, 'current')).toHaveCount(0);
-  // In this run, the ninth event is a probe.
-  for (let events = 0; events < 9; events += 1) await press(page, words.actions.step[0]);
+  // In this run, the thirteenth event is a probe by node 1.
+  for (let events = 0; events < 13; events += 1) await press(page, words.actions.step[0]);
   await expect(lines(page, 'current')).toContainText('ping(peer, queue)');
 
   const options = page.locator('.view-options');

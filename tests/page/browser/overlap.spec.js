@@ -6,7 +6,7 @@ test('an update outlives its source, two kills share a question, and Undo splits
   const click = (node) => page.getByRole('button', { name: new RegExp(`^Node ${node},`) }).click();
   const shows = (text) => async () => expect(await status(page).textContent()).toContain(text);
   const togglePlay = () => page.keyboard.press('.');
-  await openRun(page, 'protocol swim\nnodes 6\nat 0s inject 1 pizza\n# stands at 200000 us, digest 0123456789abcdef');
+  await openRun(page, 'protocol swim\nnodes 6\nat 0s inject 1 pizza\n# stands at 80000 us, digest 0123456789abcdef');
   await page.getByRole('button', { name: 'Close' }).click();
   await click(1);
   await expect(status(page)).toContainText(/of 5 says? pizza/);
