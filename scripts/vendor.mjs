@@ -13,6 +13,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
  * @property {string} [name] The prefix of the vendored files; the package name by default.
  * @property {Record<string, string>} [copy] Files of the package, by the suffix they get after the version.
  * @property {string} [entry] The source of a module that is bundled with everything it imports.
+ * @property {string} [license] The name of the license file, if it is not `LICENSE`.
  * @property {boolean} [hasTypes] Whether the bundle gets a declaration file that re-exports the package's types.
  */
 
@@ -50,6 +51,7 @@ const LIBRARIES = [
       import 'prism-code-editor/languages/python';`,
   },
   { from: 'marked', entry: "export { Lexer } from 'marked';", hasTypes: true },
+  { from: 'leven', copy: { '.js': 'index.js', '.d.ts': 'index.d.ts' }, license: 'license' },
   {
     from: '@oddbird/popover-polyfill',
     name: 'popover-polyfill',
@@ -83,7 +85,7 @@ async function bundle(contents) {
  * @param {Library} library
  * @returns {Promise<Map<string, Buffer>>}
  */
-async function filesOf({ from, name = from, copy = {}, entry, hasTypes = false }) {
+async function filesOf({ from, name = from, copy = {}, entry, hasTypes = false, license = 'LICENSE' }) {
   const read = (/** @type {string[]} */ ...path) => readFile(join(root, 'node_modules', ...path));
   const { version } = JSON.parse(String(await read(from, 'package.json')));
   const files = new Map();
@@ -91,7 +93,7 @@ async function filesOf({ from, name = from, copy = {}, entry, hasTypes = false }
   const bundled = entry ? await bundle(entry) : undefined;
   if (bundled) files.set(`${name}-${version}.js`, bundled.code);
   if (hasTypes) files.set(`${name}-${version}.d.ts`, Buffer.from(`export * from '${from}';\n`));
-  const licenses = await Promise.all([from, ...(bundled?.packages ?? [])].map((one) => read(one, 'LICENSE')));
+  const licenses = await Promise.all([from, ...(bundled?.packages ?? [])].map((one) => read(one, license)));
   return files.set(`${name}-LICENSE`, Buffer.from([...new Set(licenses.map(String))].join('\n')));
 }
 

@@ -1,4 +1,5 @@
 /** Mistakes in a Markdown lesson, with their line and a suggestion. */
+import leven from '../../vendor/leven-4.1.0.js';
 import { words } from '../../words/words.js';
 
 /** @typedef {{ text: string, line: number }} Line `line` is counted from 1. */
@@ -125,28 +126,12 @@ export class Mistakes {
 }
 
 /**
- * @param {string} a
- * @param {string} b
- */
-function editDistance(a, b) {
-  let row = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 0; i < a.length; i += 1) {
-    const next = [i + 1];
-    for (let j = 0; j < b.length; j += 1) {
-      next.push(Math.min(next[j] + 1, row[j + 1] + 1, row[j] + Number(a[i] !== b[j])));
-    }
-    row = next;
-  }
-  return row[b.length];
-}
-
-/**
  * Returns the choice that `word` is probably a typo of.
  * @param {string} word
  * @param {readonly string[]} choices
  */
 export function closest(word, choices) {
-  const distances = choices.map((choice) => editDistance(word.toLowerCase(), choice));
+  const distances = choices.map((choice) => leven(word.toLowerCase(), choice));
   const best = Math.min(...distances);
   return best <= MAX_TYPOS ? choices[distances.indexOf(best)] : undefined;
 }
