@@ -34,6 +34,12 @@ pub fn escape_controls(text: &str) -> String {
     escaped
 }
 
+/// Keeps a spreadsheet from evaluating text as a formula, even if it splits cells at semicolons or tabs.
+pub fn text_cell(text: &str) -> String {
+    let is_formula = |part: &str| part.trim_start_matches([' ', '"']).starts_with(['=', '+', '-', '@']);
+    text.split_inclusive([';', '\t']).flat_map(|part| [if is_formula(part) { "'" } else { "" }, part]).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

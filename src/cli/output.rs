@@ -78,12 +78,6 @@ pub fn write_json(value: &impl Serialize, out: &mut impl Write) -> Result<(), Fa
     Ok(writeln!(out, "{json}")?)
 }
 
-/// Keeps a spreadsheet from evaluating text as a formula, even if it splits cells at semicolons or tabs.
-pub fn text_cell(text: &str) -> String {
-    let is_formula = |part: &str| part.trim_start_matches([' ', '"']).starts_with(['=', '+', '-', '@']);
-    text.split_inclusive([';', '\t']).flat_map(|part| [if is_formula(part) { "'" } else { "" }, part]).collect()
-}
-
 /// Unwraps an I/O error. The `csv` crate's own conversion would hide a broken pipe.
 pub fn csv_error(error: csv::Error) -> io::Error {
     match error.kind() {

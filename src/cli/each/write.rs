@@ -4,7 +4,7 @@
 
 use super::{AFTER, BEFORE, EARLY_METRICS, ERROR, Outcomes, SeedResult, Sweep};
 use crate::cli::console::{Crashes, ProgramError};
-use crate::cli::output::{csv_error, text_cell};
+use crate::cli::output::csv_error;
 use crate::cli::progress;
 use crate::cli::report::{delays_in, digest};
 use crate::knob::Problem;
@@ -12,6 +12,7 @@ use crate::lab::grid::Cell;
 use crate::lab::metrics::METRICS;
 use crate::settings::Setup;
 use crate::sim::scenario;
+use crate::text::text_cell;
 use csv::Writer;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
