@@ -1,7 +1,7 @@
 //! JavaScript bindings for programming challenges: listing them, and grading a program.
 
 use super::{refusal, to_js};
-use crate::grade::{self, Assignment, challenges};
+use crate::grade::{self, Assignment, challenges, table};
 use crate::knob::Problem;
 use wasm_bindgen::prelude::*;
 
@@ -33,9 +33,8 @@ pub fn program_error_line(program: &str) -> Option<u32> {
 /// Grades a program on the challenge's test named `row`, over `runs` runs. Throws a list of problems if the program
 /// cannot run.
 ///
-/// `seed` determines the faults. `file` is the text of a challenge file to use instead of the built-in `challenge`.
-/// If neither gives a seed, the faults are those of the program `seeds_of`, or else of `program` itself.
-/// A `file` or `seeds_of` that is not a string is ignored.
+/// `seed` determines the faults; the default is the challenge file's seed, or else 7. `file` is the text of a challenge
+/// file to use instead of the built-in `challenge`, and is ignored if it is not a string.
 #[wasm_bindgen]
 pub fn grade(
     program: &str,
@@ -45,14 +44,25 @@ pub fn grade(
     // Without an explicit type, wasm-bindgen declares a parameter as required if a later one has such a type.
     #[wasm_bindgen(unchecked_optional_param_type = "number | null")] seed: Option<u32>,
     #[wasm_bindgen(unchecked_optional_param_type = "string | null")] file: JsValue,
-    #[wasm_bindgen(unchecked_optional_param_type = "string | null")] seeds_of: JsValue,
 ) -> Result<JsValue, JsValue> {
-    let file = file.as_string();
-    let assignment = file.map_or_else(|| grade::find(challenge).map(Assignment::from), |file| Assignment::parse(&file));
-    let assignment = assignment.map_err(|problem| refusal(&problem))?;
+    let assignment = find_assignment(challenge, file.as_string())?;
     let test = assignment.tests.iter().find(|test| test.name == row);
     let missing = || refusal(&Problem::new("row", format!("The challenge “{challenge}” has no row “{row}”.")));
-    let original = seeds_of.as_string().unwrap_or_else(|| program.into());
-    let result = test.ok_or_else(missing)?.grade_with_seeds_of(program, runs, seed, &original);
+    let result = test.ok_or_else(missing)?.grade(program, runs, seed);
     result.map(|result| to_js(&result)).map_err(|problems| to_js(&problems))
+}
+
+/// Returns the table that `gossip-lab grade --csv` prints. Each entry has a `name`, and either the `results` of
+/// [`grade`] for every test, or the `problem` that prevented them.
+#[wasm_bindgen(js_name = gradeTable)]
+pub fn grade_table(entries: JsValue, challenge: &str, file: Option<String>) -> Result<String, JsValue> {
+    let invalid = |error| refusal(&Problem::new("entries", format!("Invalid grades: {error}.")));
+    let entries: Vec<table::Entry> = serde_wasm_bindgen::from_value(entries).map_err(invalid)?;
+    Ok(table::csv(&find_assignment(challenge, file)?, &entries))
+}
+
+/// Parses the challenge file if there is one, and otherwise looks up a built-in challenge.
+fn find_assignment(challenge: &str, file: Option<String>) -> Result<Assignment, JsValue> {
+    let assignment = file.map_or_else(|| grade::find(challenge).map(Assignment::from), |file| Assignment::parse(&file));
+    assignment.map_err(|problem| refusal(&problem))
 }

@@ -13,6 +13,9 @@ use crate::{dice, text};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
+/// The seed that every program is graded with, unless the caller or the challenge file gives another.
+const DEFAULT_SEED: u32 = 7;
+
 /// The cluster sizes that are tried to shrink a failure, and how many seeds each gets.
 const SHRINK_SIZES: [u32; 10] = [2, 3, 4, 5, 6, 8, 12, 20, 50, 100];
 const SHRINK_SEEDS: u32 = 10;
@@ -163,22 +166,11 @@ impl From<&Row> for Test {
 impl Test {
     /// Runs a program `runs` times. Returns an error if the program cannot run at all.
     ///
-    /// The runs' seeds derive from `seed`, else from the challenge file's seed, else from the program's text.
+    /// The runs' seeds derive from `seed`, else from the challenge file's seed, else from 7.
     pub fn grade(&self, program: &str, runs: u32, seed: Option<u32>) -> Result<TestResult, Problems> {
-        self.grade_with_seeds_of(program, runs, seed, program)
-    }
-
-    /// Like [`grade`](Self::grade), but with the seeds that the program `original` would get.
-    pub(crate) fn grade_with_seeds_of(
-        &self,
-        program: &str,
-        runs: u32,
-        seed: Option<u32>,
-        original: &str,
-    ) -> Result<TestResult, Problems> {
         let program = &text::normalize(program);
         program::read(program).map_err(|problem| vec![problem])?;
-        let source = seed.or(self.seed).map_or_else(|| text::normalize(original), |seed| seed.to_string());
+        let source = seed.or(self.seed).unwrap_or(DEFAULT_SEED).to_string();
         let seed_of = |run: u32| {
             let bytes = source.bytes().chain(self.name.bytes());
             (bytes.fold(dice::mix(run.into()), |hash, byte| dice::mix(hash ^ u64::from(byte))) >> 32) as u32

@@ -17,6 +17,7 @@ mod plan;
 mod property;
 mod rules;
 mod run;
+pub mod table;
 
 pub use crate::protocols::program::error_line;
 pub use assignment::{Assignment, MissingUpdate, Test, TestResult};

@@ -1,6 +1,7 @@
 //! `gossip-lab grade`: tests one program or a whole class.
 
 mod output;
+mod search;
 
 use crate::cli::input::{MAX_SOURCE_BYTES, printable, read};
 use crate::cli::output::{diagnostic, note, write_json};
@@ -12,11 +13,11 @@ use clap::builder::{PossibleValue, TypedValueParser};
 use clap::{Args, value_parser};
 use serde::Serialize;
 use std::ffi::OsStr;
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::{fs, thread};
+use std::thread;
 
 /// The maximum number of tests that run at once. Each has its own budgets, so this bounds the memory of the process.
 const MAX_THREADS: usize = 4;
@@ -32,13 +33,13 @@ pub struct Grade {
     /// Runs per test
     #[arg(long, value_name = "R", default_value_t = 20, value_parser = value_parser!(u32).range(1..=10_000))]
     runs: u32,
-    /// Gives every program the same faults [default: the challenge file's seed, or a hash of the program]
+    /// Determines the faults, which are the same for every program [default: the challenge file's seed, or 7]
     #[arg(long, value_name = "S")]
     seed: Option<u32>,
     /// Prints JSON: an object for one file, an array for several files or a folder
     #[arg(long, group = "format")]
     json: bool,
-    /// Prints CSV, one row per program
+    /// Prints CSV, one row per submission
     #[arg(long, group = "format")]
     csv: bool,
     /// Prints Gradescope's results.json for one program
@@ -85,7 +86,7 @@ pub fn grade(args: &Grade, out: &mut impl Write) -> Result<(), Failure> {
         Grade { rules: true, .. } => return Ok(output::rules(&assignment.describe(), out)?),
         _ => {}
     }
-    let files = match find_programs(args) {
+    let files = match search::submissions(&args.files, args.gradescope) {
         Ok(files) => files,
         Err(message) => {
             if args.gradescope {
@@ -94,15 +95,15 @@ pub fn grade(args: &Grade, out: &mut impl Write) -> Result<(), Failure> {
             return Err(vec![Problem::new("program", message)].into());
         }
     };
-    let is_class = args.files.len() > 1 || files != args.files;
+    let is_class = args.files.len() > 1 || files.iter().map(|file| &file.path).ne(&args.files);
     let mut submissions = Vec::new();
     progress::count((files.len() * assignment.tests.len()) as u64, "tests");
     for file in &files {
-        let program = read(file, MAX_SOURCE_BYTES);
+        let program = file.read();
         if let (Err(message), false) = (&program, is_class || args.csv || args.gradescope) {
             return Err(vec![Problem::new("program", message)].into());
         }
-        let submission = grade_program(file, program, &assignment, args);
+        let submission = grade_program(&file.path, program, &assignment, args);
         if !(args.json || args.csv || args.gradescope) {
             output::text(&submission, is_class, out)?;
         }
@@ -136,59 +137,6 @@ fn load_challenge(path: &Path) -> Result<Assignment, Problem> {
             Ok(assignment)
         }
     }
-}
-
-fn unreadable(path: &Path, error: &io::Error) -> String {
-    format!("{} cannot be read: {error}.", printable(path))
-}
-
-fn find_programs(args: &Grade) -> Result<Vec<PathBuf>, String> {
-    let mut programs = Vec::new();
-    for path in &args.files {
-        let name = printable(path);
-        if path.extension().is_some_and(|extension| extension == "csv" || extension == "json") {
-            return Err(format!(
-                "{name} is not a program. To save the results there, end the command with “> {name}”."
-            ));
-        }
-        if name == "-" || !fs::metadata(path).map_err(|error| unreadable(path, &error))?.is_dir() {
-            programs.push(path.clone());
-            continue;
-        }
-        let found = search(path).map_err(|error| unreadable(path, &error))?;
-        if found.is_empty() {
-            return Err(format!("{name} contains no .py file."));
-        }
-        programs.extend(found);
-    }
-    if args.gradescope && programs.len() > 1 {
-        return Err(format!(
-            "A Gradescope submission must have exactly one .py file, but there are {}.",
-            programs.len()
-        ));
-    }
-    Ok(programs)
-}
-
-/// Returns the Python files below a folder, sorted by path. Skips hidden entries and symbolic links.
-fn search(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut programs = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        let (path, kind) = (entry.path(), entry.file_type()?);
-        if entry.file_name().to_string_lossy().starts_with('.') {
-            continue;
-        }
-        if kind.is_symlink() {
-            note(format!("skipped the symbolic link {}", printable(&path)));
-        } else if kind.is_dir() {
-            programs.extend(search(&path)?);
-        } else if kind.is_file() && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("py")) {
-            programs.push(path);
-        }
-    }
-    programs.sort();
-    Ok(programs)
 }
 
 fn grade_program<'a>(

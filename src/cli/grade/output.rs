@@ -2,19 +2,17 @@
 
 use super::Submission;
 use crate::cli::Failure;
-use crate::cli::output::{note, text_cell, write_json};
+use crate::cli::output::{note, write_json};
+use crate::grade::table::{self, Entry, Outcome};
 use crate::grade::{Assignment, Description, TestDescription, TestResult};
 use serde_json::json;
 use std::io::{self, Write};
 
-/// The CSV columns before and after those of the tests.
-const FIRST_COLUMNS: [&str; 5] = ["file", "challenge", "passed", "score", "max_score"];
-const LAST_COLUMN: &str = "feedback";
-
 /// Returns the lines that explain a failed test.
 fn feedback(result: &TestResult) -> Vec<String> {
-    let (Some(failure), Some(seed)) = (&result.failure, result.seed) else { return Vec::new() };
-    let explanation = format!("{} (seed {seed}, {} nodes)", failure.says, failure.nodes);
+    let (Some(failure), Some(explanation)) = (&result.failure, Outcome::from(result).explanation()) else {
+        return Vec::new();
+    };
     let printed = result.printed.iter().map(|line| format!("Node {} printed: {line}", failure.node));
     std::iter::once(explanation).chain(printed).collect()
 }
@@ -54,29 +52,20 @@ pub fn rules(challenge: &Description, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Returns a test's column name, which must differ from the fixed ones. No test has a colon in its name.
-fn column(test: &str) -> String {
-    if !FIRST_COLUMNS.iter().chain(&[LAST_COLUMN]).any(|fixed| fixed.eq_ignore_ascii_case(test)) {
-        return test.into();
-    }
-    note(format!("The table already has a column “{test}”, so the test of that name is in “test:{test}”."));
-    format!("test:{test}")
-}
-
 pub fn csv(assignment: &Assignment, submissions: &[Submission], out: &mut impl Write) -> io::Result<()> {
-    let mut table = csv::Writer::from_writer(Vec::new());
-    let tests = assignment.tests.iter().map(|test| column(&test.name));
-    let header = FIRST_COLUMNS.map(String::from).into_iter().chain(tests).chain([LAST_COLUMN.into()]);
-    table.write_record(header.map(|name| text_cell(&name)))?;
-    for Submission { file, challenge, passed, score, max_score, problem, rows } in submissions {
-        let first_failure = rows.iter().find_map(|row| Some(format!("{}: {}", row.label, feedback(row).first()?)));
-        let mut record = vec![text_cell(file), text_cell(challenge), passed.to_string()];
-        record.extend([score, max_score].into_iter().chain(rows.iter().map(|row| &row.score)).map(u32::to_string));
-        record.push(text_cell(&problem.clone().or(first_failure).unwrap_or_default()));
-        table.write_record(record)?;
+    for test in &assignment.tests {
+        let (name, column) = (&test.name, table::column(&test.name));
+        if column != *name {
+            note(format!("The table already has a column “{name}”, so the test of that name is in “{column}”."));
+        }
     }
-    table.flush()?;
-    out.write_all(table.get_ref())
+    let entry = |submission: &Submission| Entry {
+        name: submission.file.clone(),
+        problem: submission.problem.clone(),
+        results: submission.rows.iter().map(Outcome::from).collect(),
+    };
+    let entries: Vec<_> = submissions.iter().map(entry).collect();
+    out.write_all(table::csv(assignment, &entries).as_bytes())
 }
 
 pub fn gradescope(submission: &Submission, out: &mut impl Write) -> Result<(), Failure> {

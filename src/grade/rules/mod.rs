@@ -35,8 +35,6 @@ pub struct Description<'a> {
     /// The tests.
     #[serde(rename = "rows")]
     pub tests: Vec<TestDescription<'a>>,
-    /// Whether the challenge file sets a `seed`, so that every program gets the same faults.
-    pub has_fixed_seed: bool,
 }
 
 /// A test with its rules.
@@ -77,8 +75,7 @@ impl Assignment {
             format!("The nodes share their budgets per second, and may spend {BURST_SECONDS} seconds’ worth at once."),
         ]);
         let Self { name, label, task, starter, .. } = self;
-        let has_fixed_seed = self.tests.iter().all(|test| test.seed.is_some());
-        Description { name, label, task, starter, rules: distinct(rules), tests, has_fixed_seed }
+        Description { name, label, task, starter, rules: distinct(rules), tests }
     }
 }
 

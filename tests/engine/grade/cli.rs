@@ -53,6 +53,70 @@ fn grading_a_class_gives_a_table_with_student_text_escaped() {
     assert_eq!(reports[2]["score"], 8);
 }
 
+/// Returns the given columns of each row of a table, joined by spaces.
+fn columns(table: &str, wanted: &[usize]) -> Vec<String> {
+    let records = csv::Reader::from_reader(table.as_bytes()).into_records().map(Result::unwrap);
+    let cells = |record: csv::StringRecord| wanted.iter().map(|&i| &record[i]).collect::<Vec<_>>().join(" ");
+    records.map(|record| cells(record).trim().replace('\\', "/")).collect()
+}
+
+/// Ann's and Di's programs differ in a comment. Release 0.2.12 passes both with `--seed 7`, and fails Di without it.
+#[test]
+fn a_comment_changes_no_grade_and_a_folder_without_a_program_gets_a_row() {
+    let folder = Path::new(ROOT).join("tests/fixtures/cases/grading");
+    for paths in ["class", "class/ann class/di class/eve"] {
+        let (status, table, _) = lab(&folder, &format!("grade {paths} --challenge one-write.yaml --csv"));
+        let expected = [
+            "class/ann/node.py true 1",
+            "class/di/node.py true 1",
+            "class/eve false 0 class/eve contains no .py file.",
+        ];
+        assert_eq!(columns(&table, &[0, 2, 3, 6]), expected);
+        assert_eq!(status, 1);
+    }
+}
+
+#[test]
+fn only_a_class_has_submissions_without_a_program() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade-search");
+    for file in [
+        "all/a/ann/node.py",
+        "all/a/ann/notes/todo.txt",
+        "all/a/bo/src/node.py",
+        "all/a/bo/docs/report.pdf",
+        "all/a/cy/node.ipynb",
+        "all/__MACOSX/a/._node.py",
+        "flat/ann.py",
+        "flat/ann.py.txt",
+        "flat/bo.py",
+        "flat/cy.py.txt",
+        "flat/__pycache__/ann.pyc",
+        "flat/roster.txt",
+    ] {
+        fs::create_dir_all(folder.join(file).parent().unwrap()).unwrap();
+        fs::write(folder.join(file), "").unwrap();
+    }
+    let names = |paths: &str| columns(&lab(&folder, &format!("grade {paths} --csv")).1, &[0]);
+    for paths in ["all", "all/a", "all/a/ann all/a/bo all/a/cy"] {
+        assert_eq!(names(paths), ["all/a/ann/node.py", "all/a/bo/src/node.py", "all/a/cy"], "{paths}");
+    }
+    assert_eq!(names("all/a/ann"), ["all/a/ann/node.py"]);
+    assert_eq!(names("all/a/cy all/a/bo/docs"), ["all/a/cy", "all/a/bo/docs"]);
+    assert_eq!(names("flat"), ["flat/ann.py", "flat/bo.py", "flat/cy.py.txt"]);
+    let (_, results, _) = lab(&folder, "grade all/a/bo --gradescope");
+    assert!(results.contains("on_message"), "{results}");
+    let (status, _, err) = lab(&folder, "grade all/a/cy");
+    assert!(status == 2 && err.contains("all/a/cy contains no .py file."), "{err}");
+}
+
+/// Release 0.2.12 printed the expected table with `--seed 7`. The page's tests expect the same file.
+#[test]
+fn the_table_is_that_of_the_manuals_recipe() {
+    let folder = Path::new(ROOT).join("tests/fixtures/cases/grading/table");
+    let (_, table, _) = lab(&folder, "grade =Ann.py Bo,Jr.py Cy.py --challenge two-tests.yaml --csv");
+    assert_eq!(table, include_str!("../../fixtures/cases/grading/table/grades.csv"));
+}
+
 #[test]
 #[ignore = "slow"]
 fn a_challenge_file_gets_distinct_columns_its_warnings_and_its_rules() {

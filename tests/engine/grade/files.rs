@@ -53,9 +53,9 @@ fn each_property_and_budget_can_pass_and_fail() {
 
 #[test]
 fn the_seed_of_a_file_applies_unless_another_is_given() {
-    let (seeded, starter) = (Assignment::parse(&format!("{EXAMPLE}seed: 7\n")).unwrap(), assignment("rumor").starter);
+    let (seeded, starter) = (Assignment::parse(&format!("{EXAMPLE}seed: 8\n")).unwrap(), assignment("rumor").starter);
     let [own, same, other] =
-        [None, Some(7), Some(8)].map(|seed| seeded.tests[0].grade(&starter, 1, seed).unwrap().seed);
+        [None, Some(8), Some(7)].map(|seed| seeded.tests[0].grade(&starter, 1, seed).unwrap().seed);
     assert!(own == same && own != other);
 }
 

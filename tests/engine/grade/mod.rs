@@ -144,7 +144,7 @@ fn a_storm_stops_the_test_and_grows_in_its_replay_until_nodes_crash() {
 
 #[test]
 #[ignore = "slow"]
-fn the_default_seed_depends_on_comments_but_not_on_bom_or_crlf() {
+fn the_default_seed_is_7_whatever_the_programs_text() {
     let challenge = grade::find("anti-entropy").unwrap();
     let test = &assignment("anti-entropy").tests[2];
     let seed = |program: &str, seed| test.grade(program, 5, seed).unwrap().seed.unwrap();
@@ -152,7 +152,7 @@ fn the_default_seed_depends_on_comments_but_not_on_bom_or_crlf() {
     assert_eq!(seed(plain, None), seed(&format!("\u{feff}{}", plain.replace('\n', "\r\n")), None));
     assert_eq!(seed(plain, Some(7)), seed(commented, Some(7)));
     assert_ne!(seed(plain, Some(7)), seed(plain, Some(8)));
-    assert_ne!(seed(plain, None), seed(commented, None));
+    assert_eq!([seed(plain, None), seed(commented, None)], [seed(plain, Some(7)); 2]);
 
     let report = challenge.report(grade::grade_row(&challenge.rows[2], plain, 5).map(|row| vec![row]), 5);
     assert_eq!((report.passed, report.rows[0].seed), (false, Some(seed(plain, None))));

@@ -95,13 +95,11 @@ test('the exports of What if keep the fields of release 7597f9e', async () => {
   });
 });
 
-test('the grader keeps the seeds of an earlier program, as in release da06adb', async () => {
-  const { grade, parseChallenge } = await loadEngine();
+test('the draft of release da06adb gets the score that release 0.2.12 gives with --seed 7', async () => {
+  const { grade } = await loadEngine();
   const [starter, file] = [read('da06adb/starter.py'), read('da06adb/one-test.yaml')];
-  const passed = (...seedsOf) => grade(`# edited\n${starter}`, 'lossy', 'loss', 20, null, file, ...seedsOf).passed;
-  assert.deepEqual([passed(starter), passed()], [13, 16]);
-  const hasFixedSeed = (text) => parseChallenge(text).has_fixed_seed;
-  assert.deepEqual([file, `${file}seed: 7\n`].map(hasFixedSeed), [false, true]);
+  const passed = (program) => grade(program, 'lossy', 'loss', 20, null, file).passed;
+  assert.deepEqual([starter, `# edited\n${starter}`].map(passed), [13, 13]);
 });
 
 test('readEdgeList ignores a name that is not a string, such as the index from map', async () => {
