@@ -396,9 +396,7 @@ export type Challenge = {
   /** The graded variables, and the rules that apply to every test. */
   rules: Array<string>,
   /** The tests. */
-  rows: Array<TestDescription>,
-  /** Whether the challenge file sets a `seed`, so that every program gets the same faults. */
-  has_fixed_seed: boolean, };
+  rows: Array<TestDescription>, };
 
 /** One thing that a node believes. */
 export type Claim = {
