@@ -28,7 +28,7 @@
  * @property {(text: string) => Promise<void>} [command]  A command that the run has just obeyed, for other runs on screen.
  * @property {() => { label: string, ending: string, make: () => Promise<Blob> }[]} [exports]  What can be taken home of it.
  * @property {() => Promise<import('./views/slides/types.js').SlideFigure[]>} [figures]  What Share can export for slides.
- * @property {() => Shared | null} [shared]  What Share links to instead of the run.
+ * @property {() => Shared | Promise<Shared> | null} [shared]  What Share links to instead of the run.
  */
 /**
  * @typedef {object} Shared  The subject of the Share dialog.
