@@ -39,12 +39,24 @@ function isRegression([variable, path, before, after]) {
   return variable === 'known' && /^\[[^\]]*]$/.test(path) && versionOf(after) < versionOf(before);
 }
 
+/**
+ * Whether a change is to a local variable, which may have the name of a global. An assignment creates a local variable,
+ * so the step does not list it yet.
+ * @param {Step} step
+ * @param {Change} change
+ */
+export function isLocal({ locals }, [variable, path, before]) {
+  return locals.some(([name]) => name === variable) || (path === '' && before === null);
+}
+
 /** @param {Call} call */
 export function caption(call) {
   const text = words.stepper.captions;
   const { node, handler, lines, step } = call;
   const { changes, sent, globals } = currentStep(call);
-  const changed = changes.find(([variable]) => globals.some(([name]) => name === variable));
+  const isGlobal = (/** @type {Change} */ change) =>
+    globals.some(([name]) => name === change[0]) && !isLocal(currentStep(call), change);
+  const changed = changes.find(isGlobal);
   if (isFinished(call)) return call.error ? text.crashed(node) : text.finished(node);
   if (step === call.error_step) return text.crashes(node, lines[step]);
   if (changes.some(isRegression)) return text.regresses(node);

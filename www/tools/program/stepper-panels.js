@@ -1,7 +1,7 @@
 /** Draws the stepper: the program with its current line, the call's input and variables, and the controls. */
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { seconds, words } from '../../words/words.js';
-import { conditionNote, currentError, currentStep, effectNotes, isFinished } from './step-text.js';
+import { conditionNote, currentError, currentStep, effectNotes, isFinished, isLocal } from './step-text.js';
 import { namesInStatement, tokenize } from './tokens.js';
 
 /** @import { Call, Variable } from './calls.js' */
@@ -68,12 +68,13 @@ function listing(call) {
  * @param {string} title
  * @param {Variable[]} variables
  * @param {Set<string>} used The names of those that the current line mentions.
- * @param {string[]} changing The names of those that it changes.
+ * @param {Variable[]} changing Those that it changes.
  */
 function table(title, variables, used, changing) {
   if (variables.length === 0) return nothing;
-  const row = (/** @type {Variable} */ [name, value]) => {
-    const state = changing.includes(name) ? 'used changing' : used.has(name) ? 'used' : '';
+  const row = (/** @type {Variable} */ variable) => {
+    const [name, value] = variable;
+    const state = changing.includes(variable) ? 'used changing' : used.has(name) ? 'used' : '';
     return html`<div class=${state} style="--length: ${value.length}"><dt>${name}</dt><dd>${value}</dd></div>`;
   };
   return html`<h3>${title}</h3><dl>${variables.map(row)}</dl>`;
@@ -91,7 +92,9 @@ function values(call) {
   const isInput = (/** @type {Variable} */ [name, value]) =>
     step.function === handler && input.some((given) => given[0] === name && given[1] === value);
   const variables = [...step.globals, ...step.locals.filter((variable) => !isInput(variable))];
-  const changing = step.changes.map(([variable]) => variable);
+  const changing = step.changes.flatMap((change) =>
+    (isLocal(step, change) ? step.locals : step.globals).filter(([name]) => name === change[0]),
+  );
   const used = namesInStatement(call.source, call.lines[call.step]);
   const usedInput = new Set(step.locals.filter(isInput).flatMap(([name]) => (used.has(name) ? [name] : [])));
   return html`${table(handler === 'on_write' ? text.write : text.message, input, usedInput, [])}
