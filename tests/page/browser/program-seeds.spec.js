@@ -1,34 +1,9 @@
-// A score in the editor changes only with the program's behavior, and “solved” agrees with `gossip-lab grade`.
+// The editor's score changes only with the program's behavior, and agrees with `gossip-lab grade`.
+import { readFileSync } from 'node:fs';
 import words from '../../../www/words/en.js';
-import { loadEngine } from '../lessons/engine.js';
 import { dropFile, expect, expectAccessible, press, test } from './fixtures.js';
 
-const SILENT = `known = {}
-def on_message(sender, message): known.update(message)
-def on_write(key, value):
-    known[key] = value
-`;
-/** At 4% loss, this passes 20 runs with about 44% of the seeds. */
-const SENDS_ONCE = `${SILENT}    send(random_peers(1)[0], known)\n`;
-const REPEATS = `${SILENT}def on_tick(): send(random_peers(1)[0], known)\n`;
-const CHALLENGE = `gossip-challenge: 1
-name: pair
-title: Tell the other node.
-task: Tell the other node.
-starter: ${JSON.stringify(SILENT)}
-scenarios:
-  - name: loss
-    title: Loss
-    nodes: 2
-    settings:
-      loss: 4%
-    events:
-      - 1s inject 1
-    require:
-      - by 20s converged
-`;
-const NUMBERS = Array.from({ length: 40 }, (_, i) => i);
-
+const read = (path) => readFileSync(new URL(`../../fixtures/cases/grading/${path}`, import.meta.url), 'utf8');
 const editor = (page) => page.getByRole('textbox', { name: words.program.editor });
 
 /** Tests a program, and returns the text of its failure or success. */
@@ -38,11 +13,11 @@ async function resultOf(page, program) {
   return page.locator('.trials :is(.failed .score, .solved)').innerText();
 }
 
-async function openChallenge(page, file) {
+async function openChallenge(page, path, tests) {
   await page.goto('index.html#write');
   await expect(editor(page)).toBeVisible();
-  await dropFile(page, 'pair.yaml', file);
-  await expect(page.locator('.trials li')).toHaveCount(1);
+  await dropFile(page, 'challenge.yaml', read(path));
+  await expect(page.locator('.trials li')).toHaveCount(tests);
 }
 
 test('a comment changes no failing score, even after a reload', async ({ page }) => {
@@ -59,30 +34,27 @@ test('a comment changes no failing score, even after a reload', async ({ page })
   }
 });
 
-test('a pass is confirmed with the program’s own seeds, which stay if they find a failure', async ({ page }) => {
-  const glue = await loadEngine();
-  const score = (program, seedsOf) => glue.grade(program, 'pair', 'loss', 20, undefined, CHALLENGE, seedsOf).passed;
-  const variants = (program) => NUMBERS.map((i) => `${program}# ${i}\n`);
-  const first = variants(SILENT).find((program) => score(SENDS_ONCE, program) === 20);
-  const unlucky = variants(SENDS_ONCE).find((program) => score(program) < 20);
-  const lucky = variants(SENDS_ONCE).find((program) => score(program) === 20);
-  await openChallenge(page, CHALLENGE);
-  expect(await resultOf(page, first)).toBe('0 of 20');
-  expect(await resultOf(page, unlucky)).toBe(`${score(unlucky)} of 20`);
-  await expect(page.getByText(words.program.unconfirmed)).toBeVisible();
-  expect(await resultOf(page, lucky)).toBe(`${score(unlucky)} of 20`);
-  expect(await resultOf(page, REPEATS)).toBe(words.program.solved);
+test('two programs that differ in a comment both pass, as with --seed 7', async ({ page }) => {
+  await openChallenge(page, 'one-write.yaml', 1);
+  for (const student of ['ann', 'di']) {
+    expect(await resultOf(page, read(`class/${student}/node.py`))).toBe(words.program.solved);
+  }
   await expectAccessible(page);
-  await editor(page).fill(SILENT);
+  await editor(page).fill('');
   await expect(page.locator('.solved')).toBeHidden();
 });
 
-test('a challenge file’s seed wins over the kept seeds', async () => {
-  const glue = await loadEngine();
-  const file = `${CHALLENGE}seed: 7\n`;
-  expect([CHALLENGE, file].map((text) => glue.parseChallenge(text).has_fixed_seed)).toEqual([false, true]);
-  const grade = (...args) => glue.grade(SILENT, 'pair', 'loss', 20, ...args);
-  expect(grade(undefined, file, REPEATS)).toEqual(grade(7, CHALLENGE));
+// The totals are those of table/grades.csv.
+test('the editor goes on after a failed test, and shows the total', async ({ page }) => {
+  const total = page.locator('.trials .summary b');
+  await openChallenge(page, 'table/two-tests.yaml', 2);
+  await resultOf(page, read('table/Bo,Jr.py'));
+  await expect(total).toHaveText(words.program.total(2, 5));
+  await expectAccessible(page);
+  await editor(page).fill(read('table/Cy.py'));
+  await expect(total).toBeHidden();
+  await press(page, words.program.run);
+  await expect(total).toHaveText(words.program.total(0, 5));
 });
 
 test('the stepper says when its picture is from before the handler', async ({ page }) => {

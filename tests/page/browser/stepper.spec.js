@@ -185,6 +185,18 @@ test.describe('on a phone', () => {
   });
 });
 
+test('an assignment that lacks `global` is not said to change the global', async ({ page }) => {
+  await write(page, OVERWRITES.replace('    known[key] = value\n', '    known = {key: value}\n    known = {}\n'));
+  await press(page, stepper.open);
+  await expectLine(page, 3);
+  for (const line of [4, 5]) {
+    await page.keyboard.press('ArrowRight');
+    await expectLine(page, line);
+    await expect(caption(page)).not.toHaveText(captions.changes(1, 'known'));
+    await expect(page.locator('.debugger .changing dd')).toHaveText(line === 4 ? [] : ["{'x1': 1}"]);
+  }
+});
+
 test('an interrupted class grading says that it is incomplete', async ({ page }) => {
   await write(page, OVERWRITES.replace('!= known.get(key)', '> known.get(key, 0)'));
   await press(page, program.share);
@@ -204,7 +216,7 @@ test('an interrupted class grading says that it is incomplete', async ({ page })
   await expect(dialog).toBeHidden();
   await press(page, program.classroom);
   await expect(dialog.getByRole('alert')).toHaveText(program.interrupted(1, 3));
-  await expect(dialog.locator('dd b')).toHaveText(['', program.unfinished, program.notGraded]);
+  await expect(dialog.locator('dd b')).toHaveText([program.total(0, 12), program.unfinished, program.notGraded]);
   await expect(dialog.locator('dd').last().locator('li')).toHaveCount(0);
   await press(page, program.check);
   await expect(dialog.getByRole('alert')).toHaveCount(0);

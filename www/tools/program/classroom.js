@@ -1,35 +1,55 @@
 /** Thirty links, and who passed what: each program is run again here. */
+import { Refusal } from '../../engine/client.js';
+import { BROKEN } from '../../engine/problem.js';
 import { Dialog } from '../../ui/dialog.js';
+import { save, textFile } from '../../ui/files.js';
+import { readText } from '../../ui/text.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
-import { words } from '../../words/words.js';
-import { explanation } from './results.js';
+import { translated, words } from '../../words/words.js';
+import { challengeMenu } from './challenge-menu.js';
+import { explanation, totalOf } from './results.js';
+import { readRoster } from './roster.js';
+import { distinctNames, programOf } from './submission.js';
 import { RUNS, Trials } from './trials.js';
-import { solutionIn } from './travel.js';
 
-/** @import { Verdict } from '../../engine/types.js' */
-/** @typedef {{ who: string, hash: string, challenge: string, verdicts: Verdict[], problem: string, total?: string }} Result */
-
-/** @param {Verdict[]} verdicts */
-function totalOf(verdicts) {
-  const sum = (/** @type {'score' | 'max_score'} */ field) => verdicts.reduce((total, row) => total + row[field], 0);
-  return words.program.total(sum('score'), sum('max_score'));
-}
+/** @import { Challenge, Verdict } from '../../engine/types.js' */
+/**
+ * @typedef {object} Result
+ * @property {string} who
+ * @property {import('./roster.js').RosterEntry} entry
+ * @property {Verdict[]} verdicts
+ * @property {string} problem Why there is no program that can run.
+ * @property {'pending' | 'graded' | 'unread'} state An unread line has no program to grade. It scores 0, as an unreadable file does on the command line.
+ */
 
 /** @param {Result} result */
-const isDone = ({ total, problem }) => Boolean(total || problem);
+const isDone = ({ state }) => state !== 'pending';
 
 export class Classroom {
   #dialog = new Dialog('classroom', { isBusy: () => !this.#interrupted && !this.#results.every(isDone), onClose: () => this.#interrupt() });
+  #client;
   #trials;
   #challenges;
+  #choose;
+  /** @type {Challenge | null} */
+  #challenge = null;
   /** @type {Result[]} */
   #results = [];
+  #headerLine = 0;
   #interrupted = false;
+  /** Why the scores are gone, or a file was not read. */
+  #notice = '';
 
-  /** @param {import('../../app.js').App} app @param {import('./challenges.js').Challenges} challenges */
-  constructor(app, challenges) {
+  /**
+   * @param {import('../../app.js').App} app
+   * @param {import('./challenges.js').Challenges} challenges
+   * @param {(challenge: Challenge) => unknown} choose Changes the editor's challenge, which the class is graded on.
+   */
+  constructor(app, challenges, choose) {
+    this.#client = app.client;
     this.#trials = new Trials(app.pool);
     this.#challenges = challenges;
+    this.#choose = choose;
   }
 
   open() {
@@ -37,19 +57,40 @@ export class Classroom {
     this.#dialog.open();
   }
 
-  /** A line is a link, and before it whose it is. @param {string} text @param {number} [seed] */
-  async #check(text, seed) {
+  /**
+   * Discards the scores if they are for another challenge, or for another version of its file.
+   * @param {Challenge} challenge
+   */
+  setChallenge(challenge) {
+    const isSame = challenge.name === this.#challenge?.name && challenge.file === this.#challenge.file;
+    this.#challenge = challenge;
+    if (isSame) return;
+    if (this.#results.length > 0) this.#reset(words.program.challengeChanged);
+    else if (this.#dialog.isOpen) this.#paint();
+  }
+
+  /** @param {string} notice */
+  #reset(notice = '') {
     this.#trials.stop();
-    const lines = text.split('\n').map((line) => line.trim()).filter(Boolean);
-    const results = lines.map((line, index) => {
-      const [, name = line, link = ''] = /^(.*?)\s*(\S*#write=\S+)/.exec(line) ?? [];
-      const who = name || words.program.link(index + 1);
-      return { who, hash: link.slice(link.indexOf('#')), challenge: '', verdicts: [], problem: '' };
-    });
-    this.#results = results;
+    this.#results = [];
+    this.#headerLine = 0;
     this.#interrupted = false;
+    this.#notice = notice;
     this.#paint();
-    for (const result of results) if (this.#isWanted(result)) await this.#judge(result, seed);
+  }
+
+  /** @param {Challenge} challenge @param {string} text @param {number} [seed] */
+  async #check(challenge, text, seed) {
+    const { entries, headerLine } = readRoster(text);
+    this.#reset(entries.length === 0 ? words.program.noStudents : '');
+    const names = distinctNames(entries);
+    /** @type {Result[]} */
+    const results = entries.map((entry, index) => ({ who: names[index], entry, verdicts: [], problem: '', state: 'pending' }));
+    this.#results = results;
+    this.#headerLine = headerLine;
+    this.#paint();
+    for (const result of results) if (this.#isWanted(result)) await this.#judge(challenge, result, seed);
+    if (this.#results === results && results.every(isDone)) this.#dialog.announce(this.#summary());
   }
 
   /** Closing the dialog ends the grading. */
@@ -63,54 +104,92 @@ export class Classroom {
     return !this.#interrupted && this.#results.includes(result);
   }
 
-  /** @param {Result} result @param {number} [seed] */
-  async #judge(result, seed) {
-    const { hash } = result;
+  /** @param {Challenge} challenge @param {Result} result @param {number} [seed] */
+  async #judge(challenge, result, seed) {
+    let program;
     try {
-      const solution = await solutionIn(hash);
+      program = await programOf(result.entry, challenge, (name) => this.#challenges.find(name), (text) => this.#client.ask('parse', text));
       if (!this.#isWanted(result)) return;
-      if (!solution) throw new Error(hash ? words.link.changed : words.program.noLink);
-      const challenge = this.#challenges.find(solution.challenge);
-      if (!challenge) throw new Error(words.program.needsFile(solution.challenge));
-      result.challenge = challenge.label;
-      this.#paint();
-      await this.#trials.run(challenge, solution.program, (verdict) => {
+      await this.#trials.run(challenge, program, (verdict) => {
         result.verdicts.push(verdict);
-        if (result.verdicts.length === challenge.rows.length) result.total = totalOf(result.verdicts);
+        if (result.verdicts.length === challenge.rows.length) result.state = 'graded';
         this.#paint();
-        return true;
       }, seed);
     } catch (error) {
+      const isProgramsFault = program !== undefined && error instanceof Refusal && error.field !== BROKEN;
+      result.state = isProgramsFault ? 'graded' : 'unread';
+      result.verdicts = [];
       result.problem = /** @type {Error} */ (error).message;
     }
     this.#paint();
   }
 
+  /** @param {Challenge} challenge */
+  async #save({ name, file }) {
+    const entries = this.#results.map(({ who, problem, verdicts }) => ({ name: who, problem: problem || null, results: verdicts }));
+    save(`grades-${name}.csv`, textFile(await this.#client.ask('gradeTable', entries, name, file), 'text/csv'));
+  }
+
+  /** Puts a file's text in place of the links. @param {Event} event */
+  async #openFile({ target }) {
+    const input = /** @type {HTMLInputElement} */ (target);
+    const [file] = input.files ?? [];
+    if (!file) return;
+    try {
+      /** @type {HTMLTextAreaElement} */ (input.form?.elements.namedItem('links')).value = await readText(file);
+      this.#reset();
+    } catch (error) {
+      this.#notice = `${file.name}: ${/** @type {Error} */ (error).message}`;
+      this.#paint();
+    }
+    input.value = '';
+  }
+
+  #summary() {
+    const text = words.program;
+    const count = (/** @type {Result['state']} */ wanted) => this.#results.filter(({ state }) => state === wanted).length;
+    const unread = count('unread');
+    const sentences = [text.graded(count('graded'), this.#results.length), unread > 0 && text.unread(unread), this.#headerLine > 0 && text.header(this.#headerLine)];
+    return sentences.filter(Boolean).join(' ');
+  }
+
   #paint() {
+    const challenge = this.#challenge;
+    if (!challenge) return;
     const { classroom, links, check } = words.program;
     const cell = (/** @type {Verdict} */ verdict) => {
       const { label, passed, of } = verdict;
       return html`<li title=${explanation(verdict)}>${passed === of ? '✓' : '✕'} ${label}${passed === of ? nothing : ` ${passed}/${RUNS}`}</li>`;
     };
     const row = (/** @type {Result} */ result) => {
-      const { who, challenge, verdicts, problem, total } = result;
+      const { who, verdicts, problem, state } = result;
       const missing = verdicts.length > 0 ? words.program.unfinished : words.program.notGraded;
-      const score = this.#interrupted && !isDone(result) ? missing : total;
-      return html`<div><dt>${who}</dt><dd>${challenge} <b>${score}</b><ul>${verdicts.map(cell)}</ul>${problem}</dd></div>`;
+      const score = isDone(result) ? words.program.total(...totalOf(challenge, verdicts)) : this.#interrupted ? missing : '';
+      return html`<div><dt>${who}</dt><dd><b>${score}</b><ul>${verdicts.map(cell)}</ul>
+        <p class=${state === 'unread' ? 'error' : ''}>${translated(problem)}</p></dd></div>`;
     };
-    const notice = words.program.interrupted(this.#results.filter(isDone).length, this.#results.length);
+    const done = this.#results.filter(isDone).length;
+    const notice = this.#interrupted ? words.program.interrupted(done, this.#results.length) : this.#notice;
     const submit = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-      this.#check(String(form.get('links')), form.get('seed') ? Number(form.get('seed')) : undefined);
+      this.#check(challenge, String(form.get('links')), form.get('seed') ? Number(form.get('seed')) : undefined);
     };
+    const pick = () => /** @type {HTMLElement} */ (this.#dialog.element.querySelector('[type=file]')).click();
     const body = html`<form @submit=${submit}>
-        <div class="field"><label for="classroom-links">${links}</label><textarea id="classroom-links" name="links" rows="5" required></textarea></div>
-        <div class="group fields"><div class="field"><label for="classroom-seed">${words.program.seed}</label>
-          <input id="classroom-seed" name="seed" type="number" min="0" max="4294967295"></div>
-          <button class="button primary">${check}</button></div></form>
-      ${this.#interrupted ? html`<p role="alert" class="error">${notice}</p>` : nothing}
+        <div class="field"><label for="classroom-links">${links}</label><textarea id="classroom-links" name="links" rows="4" required></textarea></div>
+        <div class="group fields">
+          <div class="field"><label for="classroom-challenge">${words.program.challenge}</label>
+            ${challengeMenu(this.#challenges.all, challenge, this.#choose, 'classroom-challenge')}</div>
+          <div class="field"><label for="classroom-seed">${words.program.seed}</label>
+            <input id="classroom-seed" name="seed" type="number" min="0" max="4294967295"></div></div>
+        <div class="group"><button class="button primary">${check}</button>
+          <button type="button" class="button" @click=${pick}>${words.program.openExport}</button>
+          <input type="file" accept=".csv,.tsv,.txt,text/*" hidden @change=${(/** @type {Event} */ event) => this.#openFile(event)}></div></form>
+      ${notice ? html`<p role="alert" class="error">${notice}</p>` : nothing}
       <dl class="definitions">${this.#results.map(row)}</dl>`;
-    this.#dialog.render({ title: classroom, body });
+    const footer = html`<p class="hint">${this.#summary()}</p>
+      <button type="button" class="button" ?disabled=${done < this.#results.length} @click=${() => this.#save(challenge)}>${words.program.saveGrades}</button>`;
+    this.#dialog.render({ title: classroom, body, footer: this.#results.length > 0 ? footer : nothing });
   }
 }

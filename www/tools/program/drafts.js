@@ -2,7 +2,6 @@
 
 const PROGRAM = 'program:';
 const VERSIONS = 'gossip-workshop.versions:';
-const SEEDS = 'gossip-workshop.seeds:';
 
 /** @typedef {{ text: string, replacedAt: number }} Version */
 
@@ -31,23 +30,6 @@ export class Drafts {
   /** @param {string} challenge */
   current(challenge) {
     return this.#unsaved.get(challenge)?.text ?? this.#storage.get(PROGRAM + challenge);
-  }
-
-  /**
-   * Returns the program from whose text the tests' seeds derive, or null if no test has failed yet.
-   * @param {string} challenge
-   */
-  seedsOf(challenge) {
-    return this.#storage.get(SEEDS + challenge);
-  }
-
-  /**
-   * @param {string} challenge
-   * @param {string | null} program
-   */
-  saveSeeds(challenge, program) {
-    if (program === null) this.#storage.remove(SEEDS + challenge);
-    else this.#storage.set(SEEDS + challenge, program);
   }
 
   /**

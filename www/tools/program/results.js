@@ -25,6 +25,16 @@ export function sizeNote({ rows }, { name, nodes = 0 }) {
   return nodes > 0 && nodes < tested ? words.program.shrunk(nodes, tested) : '';
 }
 
+/**
+ * Returns the points that were earned, and those of the whole challenge.
+ * @param {Challenge} challenge
+ * @param {Verdict[]} verdicts
+ * @returns {[score: number, maxScore: number]}
+ */
+export function totalOf({ rows }, verdicts) {
+  return [verdicts.reduce((sum, { score }) => sum + score, 0), rows.reduce((sum, { points }) => sum + points, 0)];
+}
+
 /** @param {Verdict | undefined} verdict */
 function dots(verdict) {
   const made = verdict?.runs.slice(0, verdict.of - verdict.skipped) ?? [];
@@ -35,35 +45,45 @@ function dots(verdict) {
 /**
  * @param {Challenge} challenge
  * @param {Verdict[]} verdicts Those of the tests that have finished.
- * @param {{ isRunning: boolean, isConfirmation: boolean }} state
+ * @param {{ isRunning: boolean, cannotRun: boolean }} state
  * @param {Record<'replay' | 'step', (verdict: Verdict) => void>} open Ways to look at a failure.
  */
-export function results(challenge, verdicts, { isRunning, isConfirmation }, { replay, step }) {
+export function results(challenge, verdicts, { isRunning, cannotRun }, { replay, step }) {
   const { rows, file } = challenge;
   const text = words.program;
+  const firstFailure = verdicts.find(({ says }) => says);
   const items = rows.map(({ label, points }, index) => {
     const verdict = verdicts.at(index);
-    const outcome = verdict?.says ? ['failed', '✕'] : ['passed', '✓'];
+    const outcome = verdict?.says ? [verdict === firstFailure ? 'failed' : 'also-failed', '✕'] : ['passed', '✓'];
     const [state, mark] = verdict ? outcome : ['', ''];
     const pending = isRunning && index === verdicts.length ? text.next : '';
     const failure = (/** @type {Verdict} */ failed) => html`<p>${explanation(failed)}
         <small>${sizeNote(challenge, failed)}</small></p>
-      ${isConfirmation ? html`<p class="unconfirmed">${text.unconfirmed}</p>` : nothing}
       <div class="ways">
         <button type="button" class="button" @click=${() => step(failed)}>${words.stepper.openFailure}</button>
         <button type="button" class="button" @click=${() => replay(failed)}>${text.replay}</button></div>`;
+    // Later failures often have the same cause, so they are folded.
+    const shown = (/** @type {Verdict} */ failed) =>
+      failed === firstFailure
+        ? failure(failed)
+        : html`<details><summary>${text.explanation}</summary>${failure(failed)}</details>`;
     return html`<li class=${state}>
       <span aria-hidden="true">${mark}</span>
       <b>${label}${file ? html` <small>${text.points(points)}</small>` : nothing}</b>
       <span class="dots" aria-hidden="true">${dots(verdict)}</span>
       <span class="score">${verdict ? text.score(verdict.passed, verdict.of) : pending}</span>
-      ${verdict?.says ? failure(verdict) : nothing}
+      ${verdict?.says ? shown(verdict) : nothing}
     </li>`;
   });
-  const last = verdicts.at(-1);
-  const status = last ? text.verdict(last.label, text.score(last.passed, last.of), explanation(last)) : nothing;
-  const isSolved = !isRunning && verdicts.length === rows.length && !last?.says;
-  const summary = isSolved ? text.solved : isRunning && isConfirmation ? text.confirming : '';
-  return html`${summary ? html`<p class="summary ${isSolved ? 'solved' : ''}">${summary}</p>` : nothing}
-    <ol tabindex="0" aria-label=${text.tests}>${items}</ol><p class="unseen" role="status">${summary || status}</p>`;
+  const latest = firstFailure ?? verdicts.at(-1);
+  const status = latest ? text.verdict(latest.label, text.score(latest.passed, latest.of), explanation(latest)) : '';
+  const isComplete = !isRunning && verdicts.length === rows.length;
+  const isSolved = isComplete && !firstFailure;
+  const isFinal = isComplete || cannotRun;
+  const total = (isFinal ? text.total : text.totalSoFar)(...totalOf(challenge, verdicts));
+  const summary = html`<p class="summary"><b>${total}</b>
+    ${isSolved ? html`<span class="solved">${text.solved}</span>` : nothing}</p>`;
+  const announced = isSolved ? `${total}. ${text.solved}` : isFinal ? total : status;
+  return html`${isFinal || isRunning || latest ? summary : nothing}
+    <ol tabindex="0" aria-label=${text.tests}>${items}</ol><p class="unseen" role="status">${announced}</p>`;
 }

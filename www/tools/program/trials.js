@@ -6,7 +6,7 @@ import { ignoreAbort } from '../../engine/pool.js';
 /** How often each row is run, as on the command line. */
 export const RUNS = 20;
 
-/** Rows after a failed one are wasted work, so only this many run at a time. */
+/** Verdicts are shown in order, and more rows at a time would delay the first ones. */
 const PARALLEL_ROWS = 2;
 
 export class Trials {
@@ -26,12 +26,11 @@ export class Trials {
   /**
    * Runs a program through the rows.
    * @param {Challenge} challenge @param {string} program
-   * @param {(verdict: Verdict) => boolean} came  Gets each verdict, in the order of the rows; whether the next one is wanted.
-   * @param {number} [seed]  Gives every program the same faults, like `--seed`.
-   * @param {string} [seedsOf]  Without any seed, the program whose faults to use.
+   * @param {(verdict: Verdict) => void} came  Gets each verdict, in the order of the rows.
+   * @param {number} [seed]  Like `--seed`.
    * @returns {Promise<boolean>} Whether it got through all rows without being stopped.
    */
-  async run({ name, rows, file }, program, came, seed, seedsOf) {
+  async run({ name, rows, file }, program, came, seed) {
     this.stop();
     const running = new AbortController();
     const { signal } = running;
@@ -42,9 +41,9 @@ export class Trials {
     const work = async () => {
       while (next < rows.length) {
         const row = next++;
-        const verdict = await this.#pool.ask(signal, 'grade', program, name, rows[row].name, RUNS, seed, file, seedsOf);
+        const verdict = await this.#pool.ask(signal, 'grade', program, name, rows[row].name, RUNS, seed, file);
         verdicts[row] = { ...verdict, label: rows[row].label };
-        while (!signal.aborted && verdicts[told]) if (!came(verdicts[told++])) this.stop();
+        while (!signal.aborted && verdicts[told]) came(verdicts[told++]);
       }
     };
     try {

@@ -9,9 +9,6 @@ export const program = {
   stop: 'Stopp',
   next: 'läuft',
   solved: 'Aufgabe gelöst: Alle Tests sind bestanden.',
-  confirming: 'Alle Tests bestanden. Gegenprobe mit neuen Seeds …',
-  unconfirmed:
-    'Mit den bisherigen Seeds waren alle Tests bestanden, aber neue Seeds haben diesen Fehler gefunden. Sie gelten auch für die nächsten Änderungen.',
   lacksKey: (/** @type {string} */ key) => `kein ${key}`,
   replay: 'Ansehen',
   shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
@@ -27,7 +24,7 @@ export const program = {
     me: 'die Nummer dieses Knotens',
     'random()': 'eine zufällige Zahl von 0 bis 1',
     'checksum(data)': 'eine kurze Zahl, die gleich ist, wo die Daten gleich sind',
-    'time.time()': 'die eigene Uhr des Knotens, in Sekunden',
+    'import time; time.time()': 'die eigene Uhr des Knotens, in Sekunden',
     'print(data)': 'zeigt es unter den Knoten',
   },
   prints: (/** @type {number} */ node) => `Knoten ${node} schreibt`,
@@ -36,14 +33,12 @@ export const program = {
   open: 'Öffnen',
   again: 'Von vorn',
   classroom: 'Klasse prüfen',
-  links: 'Ein Link je Zeile. Davor darf stehen, wem er gehört. Jedes Programm läuft hier noch einmal.',
   check: 'Prüfen',
   notGraded: 'Nicht geprüft',
   unfinished: 'Unvollständig',
   interrupted: (/** @type {number} */ graded, /** @type {number} */ all) =>
     `Die Prüfung wurde abgebrochen und ist unvollständig: ${graded} von ${all} fertig. Mit Prüfen beginnt sie neu.`,
   noLink: 'In dieser Zeile steht kein Link.',
-  link: (/** @type {number} */ place) => `Link ${place}`,
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} von ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,

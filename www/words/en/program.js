@@ -9,9 +9,6 @@ export const program = {
   stop: 'Stop',
   next: 'running',
   solved: 'Challenge solved: every test passes.',
-  confirming: 'All tests passed. Confirming with new seeds…',
-  unconfirmed:
-    'All tests passed with the earlier seeds, but new seeds found this failure. Your next edits keep the new seeds.',
   lacksKey: (/** @type {string} */ key) => `no ${key}`,
   replay: 'Replay',
   shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
@@ -27,7 +24,7 @@ export const program = {
     me: 'this node’s ID',
     'random()': 'a random number from 0 to 1',
     'checksum(data)': 'a short hash: equal data has equal checksums',
-    'time.time()': 'the node’s own clock, in seconds',
+    'import time; time.time()': 'the node’s own clock, in seconds',
     'print(data)': 'prints a value below the nodes',
   },
   prints: (/** @type {number} */ node) => `node ${node} prints`,
@@ -36,14 +33,29 @@ export const program = {
   open: 'Open',
   again: 'Start over',
   classroom: 'Grade a class',
-  links: 'One link per line, optionally after the student’s name. Each program is graded again here.',
+  links: 'One name and link per line, or a form’s export. Each program is graded again here.',
   check: 'Grade',
   notGraded: 'Not graded',
   unfinished: 'Incomplete',
   interrupted: (/** @type {number} */ graded, /** @type {number} */ all) =>
     `Grading was interrupted, so these results are incomplete: ${graded} of ${all} done. Choose Grade to start again.`,
   noLink: 'This line contains no link.',
-  link: (/** @type {number} */ place) => `Link ${place}`,
+  noStudents: 'There is no line with a name or a link.',
+  noProgram: 'This link holds no program. Ask for the one from Link, below the editor.',
+  severalLinks: (/** @type {number} */ links) =>
+    `This line has ${links} links. Keep the one that counts, or put each on a line with its student’s name.`,
+  otherChallenge: (/** @type {string} */ label) => `This link is for another challenge: “${label}”`,
+  line: (/** @type {number} */ line) => `Line ${line}`,
+  nameAtLine: (/** @type {string} */ name, /** @type {number} */ line) => `${name} (line ${line})`,
+  graded: (/** @type {number} */ graded, /** @type {number} */ all) => `${graded} of ${all} graded.`,
+  unread: (/** @type {number} */ lines) =>
+    lines === 1 ? '1 line could not be graded, and scores 0.' : `${lines} lines could not be graded, and score 0.`,
+  header: (/** @type {number} */ line) => `Line ${line} is the header.`,
+  challengeChanged: 'The challenge has changed. Choose Grade for the new scores.',
+  openExport: 'Open a CSV file',
+  saveGrades: 'Save the grades (CSV)',
+  sharesProgram: 'The program in the editor, which has changed since the run on screen. The link runs its tests.',
+  explanation: 'Explanation',
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} of ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,
@@ -60,6 +72,7 @@ export const program = {
     `${date} · ${lines} ${lines === 1 ? 'line' : 'lines'}`,
   points: (/** @type {number} */ points) => `${points} ${points === 1 ? 'point' : 'points'}`,
   total: (/** @type {number} */ score, /** @type {number} */ max) => `Score: ${score} of ${max}`,
+  totalSoFar: (/** @type {number} */ score, /** @type {number} */ max) => `Score so far: ${score} of ${max}`,
   needsFile: (/** @type {string} */ name) =>
     `This link is for the challenge “${name}”. Open its challenge file or drop it on the page.`,
 };

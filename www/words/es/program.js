@@ -9,9 +9,6 @@ export const program = {
   stop: 'Parar',
   next: 'en marcha',
   solved: 'Reto resuelto: pasan todas las pruebas.',
-  confirming: 'Pasaron todas las pruebas. Confirmando con semillas nuevas…',
-  unconfirmed:
-    'Todas las pruebas pasaron con las semillas anteriores, pero las nuevas encontraron este fallo. Se conservan para los próximos cambios.',
   lacksKey: (/** @type {string} */ key) => `sin ${key}`,
   replay: 'Ver',
   shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
@@ -27,7 +24,7 @@ export const program = {
     me: 'el número de este nodo',
     'random()': 'un número al azar entre 0 y 1',
     'checksum(data)': 'un número corto, igual donde los datos son iguales',
-    'time.time()': 'el reloj propio del nodo, en segundos',
+    'import time; time.time()': 'el reloj propio del nodo, en segundos',
     'print(data)': 'lo muestra debajo de los nodos',
   },
   prints: (/** @type {number} */ node) => `el nodo ${node} escribe`,
@@ -36,14 +33,12 @@ export const program = {
   open: 'Abrir',
   again: 'Empezar de nuevo',
   classroom: 'Revisar una clase',
-  links: 'Un enlace por línea. Delante puede ir de quién es. Aquí se ejecuta de nuevo cada programa.',
   check: 'Revisar',
   notGraded: 'Sin evaluar',
   unfinished: 'Incompleto',
   interrupted: (/** @type {number} */ graded, /** @type {number} */ all) =>
     `La evaluación se interrumpió y está incompleta: ${graded} de ${all}. Pulsa Revisar para empezar de nuevo.`,
   noLink: 'En esta línea no hay ningún enlace.',
-  link: (/** @type {number} */ place) => `Enlace ${place}`,
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} de ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,

@@ -1,0 +1,132 @@
+// Grade a class reads names and links as teachers type them, and as forms export them.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { pack } from '../../../www/session/link.js';
+import { readRoster } from '../../../www/tools/program/roster.js';
+import { distinctNames, programOf } from '../../../www/tools/program/submission.js';
+import { hashOf } from '../../../www/tools/program/travel.js';
+import { words } from '../../../www/words/words.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const HASH = '#write=1.S8wry-dR_';
+const LINK = `https://example.edu/ds/gossip-workshop.html${HASH}`;
+const entriesOf = (text) => readRoster(text.replaceAll('LINK', LINK)).entries;
+const namesOf = (text) => entriesOf(text).map(({ name }) => name);
+
+test('a name stays whole, and a link intact, whatever stands around them', () => {
+  for (const line of [
+    'Ana Ruiz LINK',
+    'Ana Ruiz,LINK',
+    'Ana Ruiz;LINK',
+    'Ana Ruiz\tLINK',
+    'Ana Ruiz: LINK',
+    'Ana Ruiz:LINK',
+    'Ana Ruiz|LINK',
+    'Ana Ruiz - LINK',
+    'Ana Ruiz <LINK>',
+    'Ana Ruiz (LINK)',
+    'Ana Ruiz LINK.',
+    'Ana Ruiz "LINK"',
+    '"Ana Ruiz" LINK',
+    '"Ana Ruiz","LINK"',
+    '"Ana Ruiz,LINK"',
+    'Ana Ruiz LINK <LINK>',
+    'LINK Ana Ruiz',
+    'LINK,Ana Ruiz',
+    'Ana Ruiz,LINK,2027-01-05',
+    'Ana Ruiz,LINK,"late; sorry,\nI was ill"',
+    '2027/01/05 10:15:00 AM GMT+1,Ana Ruiz,LINK',
+    '05.01.2027 10:15;Ana Ruiz;LINK;;',
+    '"Jan 5, 2027 10:15 PM",Ana Ruiz,LINK',
+    '2027-01-05T10:15:00Z Ana Ruiz LINK',
+    `Ana Ruiz,https://example.edu/?embed&only=inject,kill&lock=loss,k${HASH}`,
+    `Ana Ruiz,file:///C:/Users/Ruiz,%20Ana/gossip-workshop.html${HASH}`,
+    `Ana Ruiz,example.edu/gossip.html${HASH}`,
+    `Ana Ruiz,${HASH}`,
+    'Ana Ruiz,LINK&end',
+  ]) {
+    assert.deepEqual(entriesOf(line), [{ line: 1, name: 'Ana Ruiz', hashes: [HASH] }], line);
+  }
+});
+
+test('without a header, nothing that may belong to a name is dropped', () => {
+  const lines = [
+    'Cho,LINK',
+    'Ruiz, Ana;LINK',
+    'Dev,Rao,LINK',
+    '21-123-456,Zoë O’Neil-Li Jr.,LINK',
+    'May "Em" Link LINK',
+  ];
+  const expected = ['Cho', 'Ruiz, Ana', 'Dev, Rao', '21-123-456, Zoë O’Neil-Li Jr.', 'May "Em" Link'];
+  assert.deepEqual(namesOf(lines.join('\n')), expected);
+});
+
+test('a header says which columns hold the name', () => {
+  for (const [header, row] of [
+    ['Timestamp,Email Address,Your name,Link to your program', '1/5/2027 10:15:00,ana@example.edu,Ana Ruiz,LINK'],
+    ['ID;Start time;Name;Your name;Answer;Comment', '1;1/5/27 10:15;Ana Ruiz;Ana Ruiz;LINK;'],
+    ['First name\tLast name\tGroup\tURL', 'Ana\tRuiz\tB, late\tLINK'],
+    ['link,comment,student_name', 'LINK,"Two\nlines",Ana Ruiz'],
+    ['Week 3\n\nVorname;Nachname;Link', 'Ana;Ruiz;LINK'],
+    ['Name,Email,Link', 'Ana Ruiz,ana@example.edu,'],
+  ]) {
+    assert.deepEqual(namesOf(`\uFEFF${header}\r\n${row}\r\n,,\r\n`), ['Ana Ruiz'], header);
+  }
+});
+
+test('a comma that shifts the columns cuts no name', () => {
+  assert.deepEqual(namesOf('Name,Link,Comment\nRuiz, Ana,LINK\nRao, Dev,LINK,late'), ['Ruiz, Ana', 'Rao, Dev']);
+  assert.deepEqual(namesOf('Link,Name\nLINK,Ruiz, Ana'), ['Ruiz, Ana']);
+});
+
+test('a student without a link is no header, and shifts no link', () => {
+  const text = 'Eve,no link yet\nFay,https://example.edu/#write\nGil,"one\ntwo"\nHal,LINK';
+  const found = entriesOf(text).map(({ line, hashes }) => [line, ...hashes]);
+  assert.deepEqual(found, [[1], [2, ''], [3], [5, HASH]]);
+});
+
+test('rows that are nobody’s are skipped', () => {
+  assert.deepEqual(namesOf('```csv\nsep=;\n-;-\nAna Ruiz;LINK\n\n```'), ['Ana Ruiz']);
+});
+
+test('no two rows have the same name', () => {
+  const names = distinctNames(entriesOf('Ana Ruiz LINK\nLINK\nCho LINK\nAna Ruiz LINK'));
+  assert.deepEqual(names, ['Ana Ruiz (line 1)', 'Line 2', 'Cho', 'Ana Ruiz (line 4)']);
+});
+
+/** Returns the program on a line, or the reason why it has none. */
+async function programOn(line, name = 'quiet') {
+  const glue = await loadEngine();
+  const find = (wanted) => glue.challenges().find((challenge) => challenge.name === wanted);
+  const parse = async (scenario) => glue.parse_scenario(scenario);
+  return programOf(entriesOf(line)[0], { name }, find, parse).catch(({ message }) => message);
+}
+
+test('a line is graded only if it has exactly one program for the challenge', async () => {
+  const program = 'def on_message(sender, message): pass\n';
+  const linkTo = async (challenge, text = program) =>
+    `https://example.edu/${await hashOf({ challenge, program: text })}`;
+  const runOf = async (scenario) => `https://example.edu/#${await pack(`gossip 8\n${scenario}`)}`;
+  const link = await linkTo('quiet');
+  for (const [line, expected] of [
+    [`Ana ${link}.`, program],
+    [`Ana,https://github.com/ana,${link}`, program],
+    [`Ana ${await runOf(`protocol program\n| ${program}`)}`, program],
+    [`Ana ${await runOf('protocol swim\n')}`, words.program.noProgram],
+    ['Ana https://example.edu/#write', words.program.noProgram],
+    ['Ana', words.program.noLink],
+    [`Ana ${link.slice(0, -8)}`, words.link.changed],
+    [`Ana,${link},${await linkTo('quiet', '# later')}`, words.program.severalLinks(2)],
+    [`Ana ${link} Bo ${link}`, words.program.severalLinks(2)],
+    [`Ana ${await linkTo('homework')}`, words.program.needsFile('homework')],
+  ]) {
+    assert.equal(await programOn(line), expected, line);
+  }
+});
+
+test('the program link of release 2bcfa64 is read', async () => {
+  const links = readFileSync(new URL('../../fixtures/released/2bcfa64/links.json', import.meta.url), 'utf8');
+  const [hash] = /#write=[^"]+/.exec(links);
+  assert.match(await programOn(`Ana,https://example.edu/${hash}`, 'sensor-ring'), /def on_message/);
+});
