@@ -5,6 +5,7 @@ use crate::knob::Problem;
 use crate::protocol::{Belief, Effect, Effectiveness, Info, NodeId, Note, Order, Portable, Start, Update, View, Wire};
 use crate::registry::{Problems, prepare};
 use crate::settings::{ABSENT, Settings, Setup};
+use crate::sim::transit::StreamTerms;
 use std::rc::Rc;
 
 /// A protocol with its types erased: its metadata, and a function that creates one node to run outside the simulator.
@@ -36,8 +37,9 @@ impl Entry {
 /// An output of a real node, for the caller to carry out.
 #[doc(alias = "output")]
 pub enum Wish {
-    /// Send `bytes` to node `to`. `tells` lists which of the sender's updates the message carries.
-    Send { to: NodeId, bytes: Vec<u8>, wire: Wire, tells: Vec<Update> },
+    /// Send `bytes` to node `to`. `tells` lists which of the sender's updates the message carries. `stream` is
+    /// `None` for a datagram.
+    Send { to: NodeId, bytes: Vec<u8>, wire: Wire, stream: Option<StreamTerms>, tells: Vec<Update> },
     /// Report an event for the log and the metrics.
     Note(Note),
     /// Reply to the user with this text.
@@ -159,7 +161,8 @@ impl<P: Portable> Member for ErasedHost<P> {
                 let tells =
                     if wire.tells { known().filter(|own| protocol.carries(&message, *own)).collect() } else { vec![] };
                 let bytes = postcard::to_stdvec(&message).expect("our own messages can be written");
-                Wish::Send { to, bytes, wire, tells }
+                let terms = || StreamTerms::new(protocol.connection(self.host.state(), &message), wire.payload);
+                Wish::Send { to, bytes, wire, stream: wire.stream.then(terms), tells }
             }
             Effect::Note(note) => Wish::Note(note),
             Effect::Say(reply) => Wish::Say(reply.text),

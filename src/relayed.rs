@@ -8,7 +8,8 @@
 //!             room 12                               12 nodes have joined so far
 //!   relay ─────────────────────────────────▶ phone
 //!         ◀─────────────────────────────────
-//!             sends 5 0 24 1:1|00b3c4…              a line for the recording, then | (UDP) or = (TCP) and the bytes
+//!             sends 5 0 24 1:1|00b3c4…              a line for the recording, then | and a datagram's bytes
+//!             sends 5 3 24=00b3c4… 5c0001…          the same for TCP, with = and the message's `StreamTerms`
 //!             hears 3 1734433201000000 useful learned:1:1
 //!             does suspect:4
 //!             fails line 3: there is no …           the node's program has crashed
@@ -23,6 +24,7 @@ use crate::protocols::recorded::report;
 use crate::protocols::swim::Swim;
 use crate::registry::Problems;
 use crate::settings::Setup;
+use crate::sim::transit::StreamTerms;
 
 /// The protocols that phones can run: SWIM with piggybacked updates, and a user's Python program.
 const PROTOCOLS: &[Entry] = &[
@@ -118,10 +120,12 @@ impl Relayed {
         for wish in self.node.wishes() {
             match wish {
                 Wish::Note(note) => notes.push(note),
-                Wish::Send { to, bytes, wire, tells } => {
+                Wish::Send { to, bytes, wire, stream, tells } => {
                     let line = report::sends(to, (wire.kind, bytes.len() as u32), &tells);
-                    let transport = if wire.stream { '=' } else { '|' };
-                    sends += &format!("{line}{transport}{}\n", to_hex(&bytes));
+                    sends += &match stream {
+                        Some(terms) => format!("{line}={} {}\n", to_hex(&bytes), write_terms(terms)),
+                        None => format!("{line}|{}\n", to_hex(&bytes)),
+                    };
                 }
                 Wish::Fault(why) => sends += &format!("fails {}\n", why.replace('\n', " ")),
                 Wish::Say(_) | Wish::Quit => {}
@@ -130,6 +134,27 @@ impl Relayed {
         self.said.extend(found(&notes).map(|line| line + "\n"));
         self.said += &sends;
     }
+}
+
+/// Splits a node's line into the part for the recording and, if it sends a message, the message's bytes in hex and its
+/// terms. A datagram has no terms.
+pub fn split_line(line: &str) -> (&str, Option<(&str, Option<StreamTerms>)>) {
+    if let Some((event, rest)) = line.split_once('=') {
+        let (bytes, terms) = rest.split_once(' ').unwrap_or((rest, ""));
+        return (event, Some((bytes, Some(read_terms(terms).unwrap_or_default()))));
+    }
+    match line.split_once('|') {
+        Some((event, bytes)) => (event, Some((bytes, None))),
+        None => (line, None),
+    }
+}
+
+fn write_terms(terms: StreamTerms) -> String {
+    to_hex(&postcard::to_stdvec(&terms).expect("numbers can be written"))
+}
+
+fn read_terms(text: &str) -> Option<StreamTerms> {
+    postcard::from_bytes(&from_hex(text)?).ok()
 }
 
 fn to_hex(bytes: &[u8]) -> String {

@@ -16,13 +16,12 @@ pub struct Page {
 }
 
 impl Page {
-    /// Chooses the page to serve: the `named` file, or else the page built in the surrounding source checkout, or else
-    /// the embedded page.
+    /// Chooses the page to serve: the `named` file, or else the embedded page.
     pub fn find(named: Option<&Path>) -> Result<Self, String> {
         if let Some(file) = named {
             load(file)?;
         }
-        Ok(Self { file: named.map(PathBuf::from).or_else(local_build), content: OnceLock::new() })
+        Ok(Self { file: named.map(PathBuf::from), content: OnceLock::new() })
     }
 
     /// Returns the page with the attributes `role` on its root element, and a Content Security Policy that lets it
@@ -40,14 +39,8 @@ impl Page {
             }
         }
         body.push(rest);
-        Answer { status: 200, kind: "text/html; charset=utf-8", body }
+        Answer { status: 200, kind: "text/html; charset=utf-8", headers: Vec::new(), body }
     }
-}
-
-fn local_build() -> Option<PathBuf> {
-    let places = [std::env::current_dir(), std::env::current_exe()];
-    let folders = places.iter().flatten().flat_map(|place| place.ancestors());
-    folders.map(|folder| folder.join("www/dist/gossip-workshop.html")).find(|file| file.is_file())
 }
 
 fn load(file: &Path) -> Result<Bytes, String> {

@@ -2,6 +2,7 @@
 
 use crate::http::{Answer, Reply, Request};
 use crate::page::Page;
+use std::str::FromStr;
 use std::sync::Arc;
 use tokio::sync::oneshot::{Sender, channel};
 
@@ -14,8 +15,9 @@ pub enum Question {
     Leave,
     /// JSON gossip, and the ID that its sender claims, if any.
     Gossip(Vec<u8>, Option<u32>),
-    /// A protocol message sent over HTTP, because it is too long for a datagram or must not be lost.
-    Message(Vec<u8>),
+    /// A protocol message sent over HTTP, because it is too long for a datagram or belongs on a stream, and for how
+    /// many more microseconds its sender waits for a reply.
+    Message(Vec<u8>, Option<u64>),
     /// Subscribes to the node's event stream.
     Watch,
 }
@@ -31,11 +33,8 @@ pub async fn answer(request: Request, page: Arc<Page>, node: impl FnOnce(Asked))
         ("GET", "/events") => Question::Watch,
         ("POST", "/update") => Question::Update,
         ("POST", "/leave") => Question::Leave,
-        ("POST", "/gossip") => {
-            let from = request.query.split('&').find_map(|pair| pair.strip_prefix("from=")?.parse().ok());
-            Question::Gossip(request.body, from)
-        }
-        ("POST", "/letter") => Question::Message(request.body),
+        ("POST", "/gossip") => Question::Gossip(request.body, parameter(&request.query, "from=")),
+        ("POST", "/letter") => Question::Message(request.body, parameter(&request.query, "within=")),
         (method, path) => {
             let routes = "GET /, /state or /events, or POST /update, /leave or /gossip";
             return Reply::Answer(Answer::refuse(404, format!("No route for {method} {path}. Use {routes}.")));
@@ -44,4 +43,9 @@ pub async fn answer(request: Request, page: Arc<Page>, node: impl FnOnce(Asked))
     let (reply, answer) = channel();
     node((question, reply));
     answer.await.unwrap_or_else(|_| Reply::Answer(Answer::refuse(400, "This node is shutting down.")))
+}
+
+/// Returns the first valid value that follows `prefix` in a query string.
+fn parameter<T: FromStr>(query: &str, prefix: &str) -> Option<T> {
+    query.split('&').find_map(|pair| pair.strip_prefix(prefix)?.parse().ok())
 }

@@ -33,6 +33,10 @@ pub struct Participant {
     pub transport: Transport,
     /// Whether the participant's node is running, as far as the relay knows.
     pub is_up: bool,
+    /// Whether the participant's node has ever run.
+    pub has_started: bool,
+    /// The node through which it was last told to join, or 0 for none.
+    pub seed_node: u32,
     pub name: String,
     /// Whether the participant may set a name. False once the teacher has removed the participant's name.
     pub may_be_named: bool,
@@ -52,6 +56,8 @@ impl Participant {
             from,
             transport,
             is_up: false,
+            has_started: false,
+            seed_node: 0,
             name,
             may_be_named: true,
             believes,

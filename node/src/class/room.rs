@@ -11,7 +11,8 @@ use gossip_workshop::protocols::recorded;
 use gossip_workshop::relayed::{self, Relayed};
 use gossip_workshop::settings::{ABSENT, Settings, Setup};
 use gossip_workshop::sim::command::{Command, Selection, Timed};
-use gossip_workshop::sim::network::{Network, Verdict};
+use gossip_workshop::sim::network::Network;
+use gossip_workshop::sim::transit::{Arrival, Transit};
 use gossip_workshop::time::Instant;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -33,7 +34,7 @@ const MAX_QUEUED_LINES: usize = 2_000;
 /// How often each phone is sent its status as the other nodes see it, in microseconds.
 const STATUS_INTERVAL: u64 = 300_000;
 /// The version of the event stream format. Increment it for any change that an older page would misread.
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 
 /// A request from the HTTP server, with the channel for its reply.
 pub enum Asked {
@@ -48,8 +49,6 @@ pub enum Asked {
 
 /// A message in flight between two nodes.
 struct InFlightMessage {
-    from: u32,
-    to: u32,
     text: String,
     by_stream: bool,
 }
@@ -63,17 +62,15 @@ pub struct Room {
     /// Whether the protocol has a failure detector.
     believes: bool,
     settings: Settings,
-    network: Network,
+    /// The messages on their way, with the loss, latency and partition that the teacher has chosen.
+    transit: Transit<InFlightMessage>,
     clock: Clock,
     rng_seed: u64,
-    message_count: u64,
-    /// Delayed messages, by arrival time and sequence number.
-    held: BTreeMap<(u64, u64), InFlightMessage>,
     last_sent: u64,
     last_status_at: u64,
     /// The recording of all events that nodes reported.
     record: String,
-    /// The kills, restarts, partitions and heals so far, as simulator commands with their times.
+    /// The joins, kills, restarts, partitions and heals so far, as simulator commands with their times.
     timed_commands: Vec<String>,
     projectors: Vec<mpsc::Sender<ServerEvent>>,
 }
@@ -103,14 +100,12 @@ impl Room {
         let mut room = Self {
             links,
             participants: Vec::new(),
-            network: Network::new(&settings),
+            transit: Transit::new(Network::new(&settings), dice::key(rng_seed, Purpose::Network)),
             setup,
             believes: node.believes(),
             settings,
             clock,
-            rng_seed: dice::key(rng_seed, Purpose::Network),
-            message_count: 0,
-            held: BTreeMap::new(),
+            rng_seed,
             last_sent: 0,
             last_status_at: 0,
             record,
@@ -155,7 +150,7 @@ impl Room {
             Transport::Here(node) if participant.is_up => node.due(),
             _ => None,
         });
-        let next = here.chain(self.held.keys().map(|(at, _)| *at).next()).min().unwrap_or(u64::MAX);
+        let next = here.chain(self.transit.due().map(Instant::micros)).min().unwrap_or(u64::MAX);
         let next = next.min(self.last_status_at + STATUS_INTERVAL);
         Duration::from_micros(next.saturating_sub(self.clock.now().steady.micros()))
     }
@@ -163,11 +158,10 @@ impl Room {
     /// Delivers the messages that are due, runs the local nodes, and sends the periodic status updates.
     fn run_due(&mut self) {
         let now = self.clock.now();
-        while let Some(first) = self.held.first_entry().filter(|first| first.key().0 <= now.steady.micros()) {
-            let message = first.remove();
-            self.deliver(&message);
-        }
         loop {
+            while let Some(arrival) = self.transit.take_arrival(self.clock.now().steady) {
+                self.deliver(&arrival);
+            }
             let mut said = Vec::new();
             for (participant, number) in self.participants.iter_mut().zip(1..) {
                 participant.fire_timers(now);
@@ -220,7 +214,7 @@ impl Room {
         };
         self.participants[index].connect(phone);
         let number = index as u32 + 1;
-        let seed_node = self.seed_node(number);
+        let seed_node = self.choose_seed_node(number);
         if own.is_none() {
             self.tell(&self.roster().to_string());
             self.broadcast_size();
@@ -238,12 +232,12 @@ impl Room {
         self.participants.iter_mut().for_each(|participant| participant.hear(now, &line));
     }
 
-    /// Returns a running node through which node `number` can join, or 0 if there is none.
-    fn seed_node(&self, number: u32) -> u32 {
-        (1..)
-            .zip(&self.participants)
-            .find(|(other, participant)| participant.is_up && *other != number)
-            .map_or(0, |(other, _)| other)
+    /// Chooses and returns a running node through which node `number` can join, or 0 if there is none.
+    fn choose_seed_node(&mut self, number: u32) -> u32 {
+        let running = (1..).zip(&self.participants).find(|(other, participant)| participant.is_up && *other != number);
+        let seed_node = running.map_or(0, |(other, _)| other);
+        self.participants[number as usize - 1].seed_node = seed_node;
+        seed_node
     }
 
     fn said(&mut self, number: u32, text: &str) {
@@ -255,13 +249,13 @@ impl Room {
             }
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("starts", _) => {
-                    self.record_state_change("kill", number);
-                    self.record_state_change("restart", number);
+                    self.record_stop(number);
+                    self.record_start(number);
                     // Resend the class size, which a restarted node has forgotten.
                     self.broadcast_size();
                 }
-                ("lives", _) => self.record_state_change("restart", number),
-                ("dies" | "fails", _) => self.record_state_change("kill", number),
+                ("lives", _) => self.record_start(number),
+                ("dies" | "fails", _) => self.record_stop(number),
                 ("named", name) => {
                     participant.set_name(name);
                     self.tell(&self.roster().to_string());
@@ -272,14 +266,30 @@ impl Room {
         }
     }
 
-    /// Records that a node has started (`what` is `restart`) or stopped (`kill`), if that changes its state.
-    fn record_state_change(&mut self, what: &str, number: u32) {
+    /// Records that a node has joined or restarted, unless it was already running.
+    fn record_start(&mut self, number: u32) {
         let participant = &mut self.participants[number as usize - 1];
-        let is_up = what == "restart";
-        if participant.is_up != is_up {
-            participant.is_up = is_up;
+        if std::mem::replace(&mut participant.is_up, true) {
+            return;
+        }
+        let is_restart = std::mem::replace(&mut participant.has_started, true);
+        // A node without a seed node tries node 1.
+        let seed_node = participant.seed_node.max(1);
+        match number {
+            _ if is_restart => self.record_command(&format!("restart {number}")),
+            // A recording begins with node 1 running.
+            1 => {}
+            _ => self.record_command(&format!("{} {number} via {seed_node}", recorded::JOINED.name)),
+        }
+    }
+
+    /// Records that a node has stopped, unless it was already down.
+    fn record_stop(&mut self, number: u32) {
+        let participant = &mut self.participants[number as usize - 1];
+        if std::mem::replace(&mut participant.is_up, false) {
             participant.believes.clear();
-            self.record_command(&format!("{what} {number}"));
+            self.transit.stop(NodeId::new(number));
+            self.record_command(&format!("kill {number}"));
         }
     }
 
@@ -292,7 +302,7 @@ impl Room {
 
     /// Records an event that node `number` reports. If it is a send, relays the message too.
     fn take_in(&mut self, number: u32, line: &str) {
-        let (deed, payload) = line.split_once(['|', '=']).map_or((line, None), |(deed, payload)| (deed, Some(payload)));
+        let (deed, payload) = relayed::split_line(line);
         // Keep timestamps unique, because they also identify messages.
         self.last_sent = self.clock.now().wall.micros().max(self.last_sent + 1);
         let told = format!("{} {number} {deed}", self.last_sent);
@@ -303,36 +313,24 @@ impl Room {
         let _ = writeln!(self.record, "{told}");
         self.tell(&told);
         let target = deed.strip_prefix("sends ").and_then(|rest| rest.split(' ').next()?.parse().ok());
-        if let (Some(to), Some(payload)) = (target, payload) {
-            let text = format!("{number} {} {payload}", self.last_sent);
-            self.relay(InFlightMessage { from: number, to, text, by_stream: line.as_bytes()[deed.len()] == b'=' });
+        let target = target.filter(|to: &u32| *to != number && *to as usize <= self.participants.len());
+        if let (Some(to), Some((bytes, stream))) = (target, payload) {
+            let text = format!("{number} {} {bytes}", self.last_sent);
+            let message = InFlightMessage { text, by_stream: stream.is_some() };
+            self.transit.send(self.clock.now().steady, NodeId::new(number), NodeId::new(to), stream, message);
         }
     }
 
-    fn relay(&mut self, message: InFlightMessage) {
-        if message.to as usize > self.participants.len() || message.to == message.from {
-            return;
-        }
-        self.message_count += 1;
-        let (from, to) = (NodeId::new(message.from), NodeId::new(message.to));
-        let mut dice = Dice::at(self.rng_seed, self.message_count);
-        match self.network.verdict(from, to, message.by_stream, &mut dice) {
-            Verdict::Arrives(delay) if delay.micros() == 0 => self.deliver(&message),
-            Verdict::Arrives(delay) => {
-                let arrives = (self.clock.now().steady + delay).micros();
-                self.held.insert((arrives, self.message_count), message);
-            }
-            Verdict::Lost(_) | Verdict::Cut | Verdict::Full => {}
-        }
-    }
-
-    fn deliver(&mut self, message: &InFlightMessage) {
+    fn deliver(&mut self, Arrival { from, to, message, reply_by }: &Arrival<InFlightMessage>) {
         let now = self.clock.now();
-        let target = &mut self.participants[message.to as usize - 1];
+        let target = &mut self.participants[to.index()];
         if target.is_up {
+            if let Some(reply_by) = reply_by {
+                self.transit.expect_reply(*from, *to, *reply_by);
+            }
             target.hear(now, &message.text);
         } else if message.by_stream {
-            self.participants[message.from as usize - 1].hear(now, &format!("refused {}", message.to));
+            self.participants[from.index()].hear(now, &format!("refused {to}"));
         }
     }
 
@@ -350,7 +348,7 @@ impl Room {
             let participant = &mut self.participants[number as usize - 1];
             participant.send_status(believed);
             if matches!(participant.transport, Transport::None) {
-                self.record_state_change("kill", number);
+                self.record_stop(number);
             }
         }
     }
@@ -360,13 +358,17 @@ impl Room {
         self.projectors.retain(|projector| projector.try_send(line.clone()).is_ok());
     }
 
-    /// Returns the participants' names, the number of phones, and the number of nodes for the projector to lay out.
+    /// Returns the participants' names, the number of phones, the number of nodes for the projector to lay out, and the
+    /// network's settings as the projector's menus show them.
     fn roster(&self) -> Value {
         let named = (1..).zip(&self.participants).filter(|(_, participant)| !participant.name.is_empty());
         let phones = self.participants.iter().filter(|participant| !participant.key.is_empty()).count();
         let names: BTreeMap<u32, &str> = named.map(|(number, participant)| (number, &*participant.name)).collect();
         let size = self.participants.len().next_power_of_two().max(MIN_LAYOUT_SIZE);
-        json!({ "names": names, "size": size, "phones": phones })
+        // Rounding keeps 0.07 from becoming 7.000000000000001%.
+        let loss = format!("{}%", (self.settings.share("loss") * 1e11).round() / 1e9);
+        let network = json!({ "loss": loss, "latency": self.settings.latency("latency").to_string() });
+        json!({ "names": names, "size": size, "phones": phones, "network": network })
     }
 
     fn hello(&self) -> Value {
@@ -381,9 +383,9 @@ impl Room {
     fn start_here(&mut self, number: u32) {
         // This cannot fail: `Room::new` has validated the same settings.
         let Ok(mut node) = Relayed::new(&self.setup, number, clock::rng_seed()) else { return };
-        node.start(self.clock.now(), self.seed_node(number));
+        node.start(self.clock.now(), self.choose_seed_node(number));
         self.participants[number as usize - 1].transport = Transport::Here(node.into());
-        self.record_state_change("restart", number);
+        self.record_start(number);
         self.broadcast_size();
     }
 
@@ -396,21 +398,24 @@ impl Room {
             return Ok(());
         }
         let timed = Timed::new(Instant::ZERO, text).map_err(|problem| problem.message)?;
+        let now = self.clock.now().steady;
         match &timed.command {
             Command::Inject(nodes, _) => self.order(nodes, true, "write")?,
             Command::Kill(nodes) => self.order(nodes, true, "die")?,
             Command::Restart(nodes, _) => self.order(nodes, false, "live")?,
-            Command::Set(knob, value) => {
+            // Other settings belong to the nodes, which read them only when they start.
+            Command::Set(knob, value) if ["loss", "latency", "zone-latency"].contains(&&**knob) => {
                 self.settings.set(knob, value).map_err(|problem| problem.message)?;
-                self.network.configure(&self.settings);
+                self.transit.change_network(now, |network| network.configure(&self.settings));
+                self.tell(&self.roster().to_string());
             }
             Command::Partition(groups) => {
                 let groups = groups.iter().map(|nodes| self.select(nodes, None)).collect::<Result<Vec<_>, _>>()?;
-                self.network.partition(&groups, MAX_PARTICIPANTS as u32);
+                self.transit.change_network(now, |network| network.partition(&groups, MAX_PARTICIPANTS as u32));
                 self.record_command(timed.text());
             }
             Command::Heal => {
-                self.network.heal();
+                self.transit.change_network(now, Network::heal);
                 self.record_command(timed.text());
             }
             _ => return Err("This command works only in a simulation.".into()),
@@ -424,7 +429,7 @@ impl Room {
         for node in self.select(nodes, Some(running))? {
             let (number, now) = (node.number(), self.clock.now());
             match (&self.participants[node.index()].transport, order) {
-                (Transport::Here(_), "die") => self.record_state_change("kill", number),
+                (Transport::Here(_), "die") => self.record_stop(number),
                 (Transport::Here(_), "live") => self.start_here(number),
                 _ => self.participants[node.index()].hear(now, order),
             }

@@ -18,6 +18,11 @@ pub fn check(host: &str, origin: Option<&str>, allow_null_origin: bool) -> Resul
     }
 }
 
+/// Returns whether `origin` is that of a page which `host` served. A page from another port has another origin.
+pub fn is_same_origin(host: &str, origin: Option<&str>) -> bool {
+    origin.and_then(|origin| origin.strip_prefix("http://")) == Some(host)
+}
+
 /// Returns `host` without its port or IPv6 brackets.
 fn name_of(host: &str) -> &str {
     match host.strip_prefix('[') {

@@ -31,6 +31,10 @@ pub struct Request {
     pub wants_page: bool,
     /// The value of [`HISTORY_HEADER`].
     pub history_of: Option<u32>,
+    /// The value of the Cookie header, or an empty string.
+    pub cookies: String,
+    /// Whether the Origin header names this very server, including its port.
+    pub is_from_own_page: bool,
 }
 
 pub enum Reply {
@@ -44,12 +48,14 @@ pub struct Answer {
     pub status: u16,
     /// The content type.
     pub kind: &'static str,
+    /// Further headers, as names and values.
+    pub headers: Vec<(&'static str, String)>,
     pub body: Vec<Bytes>,
 }
 
 impl Answer {
     pub fn json(value: &serde_json::Value) -> Self {
-        Self { status: 200, kind: "application/json", body: vec![value.to_string().into()] }
+        Self { status: 200, kind: "application/json", headers: Vec::new(), body: vec![value.to_string().into()] }
     }
 
     /// Returns an error response that explains itself in `detail`.

@@ -143,7 +143,12 @@ where
             Ok(()) => self.handle(&head, body, client, deadline).await,
         };
         let (status, content_type, body) = match reply.unwrap_or_else(Reply::Answer) {
-            Reply::Answer(answer) => (answer.status, answer.kind, ResponseBody::fixed(answer.body)),
+            Reply::Answer(answer) => {
+                for (name, value) in answer.headers {
+                    response = response.header(name, value);
+                }
+                (answer.status, answer.kind, ResponseBody::fixed(answer.body))
+            }
             Reply::Stream(hello, events) => {
                 if head.method != Method::HEAD {
                     subscription.get_or_init(|| events);
@@ -166,6 +171,14 @@ where
             body,
             wants_page: header(head, "accept").is_some_and(|types| types.contains("text/html")),
             history_of: header(head, HISTORY_HEADER).and_then(|writer| writer.parse().ok()),
+            // Another program on this machine may have set a cookie that is not ASCII.
+            cookies: head
+                .headers
+                .get("cookie")
+                .map(|all| String::from_utf8_lossy(all.as_bytes()))
+                .unwrap_or_default()
+                .into(),
+            is_from_own_page: access::is_same_origin(header(head, "host").unwrap_or_default(), header(head, "origin")),
         };
         Ok((self.handler)(request, client).await)
     }

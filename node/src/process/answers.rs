@@ -6,6 +6,7 @@ use crate::http::{Answer, Reply};
 use crate::routes::Question;
 use gossip_workshop::protocol::{Belief, NodeId, Order, Request};
 use gossip_workshop::protocols::recorded::report;
+use gossip_workshop::time::Duration;
 use serde_json::json;
 use std::collections::BTreeMap;
 use tokio::sync::mpsc::channel;
@@ -23,9 +24,11 @@ impl Process {
             Question::Update => self.update(),
             Question::Leave => self.leave(),
             Question::Gossip(body, from) => self.gossip(&body, from).unwrap_or_else(|error| Answer::refuse(400, error)),
-            Question::Message(message) => {
+            Question::Message(message, within) => {
                 // A TCP connection comes from an arbitrary port, so only the ID in the header identifies the sender.
                 if let Ok((header, body)) = self.split_message(&message) {
+                    let within = within.map_or(Duration::LONGEST, Duration::from_micros).min(Duration::LONGEST);
+                    self.transit.expect_reply(NodeId::new(header.from), self.me, self.clock.now().steady + within);
                     self.take_in(header.from, header.sent, body);
                 }
                 Answer::json(&json!({}))

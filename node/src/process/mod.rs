@@ -15,13 +15,15 @@ use crate::page::Page;
 use crate::routes::{self, Asked, Question};
 use crate::startup;
 use foreign::States;
-use gossip_workshop::dice::{self, Dice, Purpose};
+use gossip_workshop::dice::{self, Purpose};
 use gossip_workshop::member::{Entry, Member, Wish};
 use gossip_workshop::protocol::{Belief, Effectiveness, Means, NodeId, Note, Start, Update, Wire};
 use gossip_workshop::protocols::recorded::report;
-use gossip_workshop::sim::network::{Network, Verdict};
+use gossip_workshop::sim::network::Network;
+use gossip_workshop::sim::transit::{Arrival, StreamTerms, Transit};
+use gossip_workshop::time::Instant;
 use neighbors::{Neighbors, Snapshot};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io::{ErrorKind, Read};
 use std::net::{SocketAddr, UdpSocket};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -55,6 +57,13 @@ enum Event {
     Polled(u32, std::io::Result<Snapshot>),
     /// A foreign node (another program that gossips in JSON) has replied with the versions that it holds.
     Knows(u32, States),
+}
+
+/// A message that this node sends.
+struct Outgoing {
+    bytes: Vec<u8>,
+    /// Whether it goes over HTTP, as do stream messages, long datagrams and JSON gossip.
+    by_stream: bool,
 }
 
 /// Runs a node until it leaves or is stopped.
@@ -109,15 +118,11 @@ struct Process {
     socket: UdpSocket,
     clock: Clock,
     /// Adds the configured loss and latency to outgoing messages.
-    network: Network,
-    rng_seed: u64,
+    transit: Transit<Outgoing>,
     /// The last timestamp issued, in microseconds since 1970. The next one must be greater.
     last_sent: u64,
-    message_count: u64,
     /// The number of received datagrams that the main thread has not handled yet.
     waiting: Arc<AtomicUsize>,
-    /// Messages delayed by the configured latency, by departure time and sequence number.
-    held: BTreeMap<(u64, u64), (NodeId, Vec<u8>, bool)>,
     watchers: Vec<tokio::sync::mpsc::Sender<ServerEvent>>,
     /// The process's first events, kept because a restarted node may catch up before a page has reconnected.
     startup_events: Vec<String>,
@@ -165,12 +170,9 @@ impl Process {
             address_book,
             socket,
             clock,
-            network: Network::new(&settings),
-            rng_seed: dice::key(rng_seed, Purpose::Network),
+            transit: Transit::new(Network::new(&settings), dice::key(rng_seed, Purpose::Network)),
             last_sent: 0,
-            message_count: 0,
             waiting: Arc::default(),
-            held: BTreeMap::new(),
             watchers: Vec::new(),
             startup_events: Vec::new(),
             neighbors: Neighbors::default(),
@@ -260,7 +262,7 @@ impl Process {
 
     /// Returns the time until the next timer, delayed message or poll is due.
     fn time_until_due(&self) -> Duration {
-        let held = self.held.first_key_value().map(|((at, _), _)| *at);
+        let held = self.transit.due().map(Instant::micros);
         let next = [self.node.due(), held].into_iter().flatten().fold(self.neighbors.next_poll, u64::min);
         let now = self.clock.now().steady.micros();
         Duration::from_micros(next.saturating_sub(now))
@@ -323,7 +325,7 @@ impl Process {
 
     fn perform(&mut self, wish: Wish) {
         match wish {
-            Wish::Send { to, bytes, wire, tells } => self.send(to, &bytes, wire, &tells),
+            Wish::Send { to, bytes, wire, stream, tells } => self.send(to, &bytes, wire, stream, &tells),
             Wish::Say(answer) => say!("Node {}: {answer}", self.me),
             Wish::Quit => {
                 say!("Node {} left the cluster.", self.me);
@@ -345,13 +347,12 @@ impl Process {
         self.last_sent
     }
 
-    fn send(&mut self, to: NodeId, body: &[u8], wire: Wire, tells: &[Update]) {
+    fn send(&mut self, to: NodeId, body: &[u8], wire: Wire, stream: Option<StreamTerms>, tells: &[Update]) {
         let is_plain = self.neighbors.is_foreign(to.number());
         if is_plain && tells.is_empty() {
             return;
         }
         let now = self.clock.now();
-        self.message_count += 1;
         let header = Header { from: self.me.number(), sent: self.stamp() };
         let message = match is_plain {
             true => foreign::encode(tells),
@@ -360,25 +361,17 @@ impl Process {
         let size = (wire.kind, message.len() as u32);
         self.tell(header.sent, &[], Some(report::sends(to, size, tells)));
         let by_stream = is_plain || wire.stream || message.len() > MAX_DATAGRAM_BYTES;
-        match self.network.verdict(self.me, to, by_stream, &mut Dice::at(self.rng_seed, self.message_count)) {
-            Verdict::Arrives(delay) if delay.micros() == 0 => self.post(to, message, by_stream),
-            Verdict::Arrives(delay) => {
-                let leaves = (now.steady + delay).micros();
-                self.held.insert((leaves, self.message_count), (to, message, by_stream));
-            }
-            Verdict::Lost(_) | Verdict::Cut | Verdict::Full => {}
-        }
+        self.transit.send(now.steady, self.me, to, stream, Outgoing { bytes: message, by_stream });
     }
 
     fn post_held(&mut self) {
-        let now = self.clock.now().steady.micros();
-        while let Some(first) = self.held.first_entry().filter(|first| first.key().0 <= now) {
-            let (to, message, by_stream) = first.remove();
-            self.post(to, message, by_stream);
+        while let Some(arrival) = self.transit.take_arrival(self.clock.now().steady) {
+            self.post(arrival);
         }
     }
 
-    fn post(&self, to: NodeId, message: Vec<u8>, by_stream: bool) {
+    fn post(&self, arrival: Arrival<Outgoing>) {
+        let Arrival { to, message: Outgoing { bytes: message, by_stream }, reply_by, .. } = arrival;
         let Some(at) = self.address_book.find(to.number()) else { return };
         // A UDP socket cannot reach the other IP version, but HTTP can.
         if !by_stream && self.address_book.is_same_family(at) {
@@ -387,8 +380,12 @@ impl Process {
             return;
         }
         let events = self.events.clone();
-        let path = if self.neighbors.is_foreign(to.number()) { "/gossip" } else { "/letter" };
-        self.client.post(at, path, message, move |response| {
+        let path = match reply_by.filter(|at| *at != Instant::NEVER) {
+            _ if self.neighbors.is_foreign(to.number()) => "/gossip".into(),
+            Some(at) => format!("/letter?within={}", at.since(self.clock.now().steady).micros()),
+            None => "/letter".into(),
+        };
+        self.client.post(at, &path, message, move |response| {
             let event = match response {
                 Ok(body) => foreign::read_reply(&body).map(|states| Event::Knows(to.number(), states)),
                 Err(error) => (by_stream && error.kind() == ErrorKind::ConnectionRefused).then_some(Event::Refused(to)),

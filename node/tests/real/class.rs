@@ -17,6 +17,7 @@ use std::thread;
 use std::time::Duration;
 
 const PHONES: usize = 30;
+const OWN_ORIGIN: &str = "origin: http://localhost\r\n";
 
 /// A running `gossip-node class` server.
 struct Class {
@@ -25,6 +26,8 @@ struct Class {
     /// The secret token in the phones' URL. `projector` is the one in the projector's URL.
     phone: String,
     projector: String,
+    /// The header with the cookie that the projector's URL sets.
+    cookie: String,
 }
 
 impl Class {
@@ -36,7 +39,11 @@ impl Class {
         let lines = BufReader::new(process.stdout.take().expect("what it prints")).lines().map_while(Result::ok);
         let links = lines.filter_map(|line| Some(line.trim().strip_prefix("http://")?.split_once('/')?.1.to_string()));
         let [projector, phone] = links.take(2).collect::<Vec<_>>().try_into().expect("two links");
-        Self { process, port, phone, projector }
+        let mut class = Self { process, port, phone, projector, cookie: String::new() };
+        let answer = class.ask("GET", &format!("/{}", class.projector), "");
+        let cookie = answer.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
+        class.cookie = format!("cookie: {}\r\n", cookie.expect("a cookie"));
+        class
     }
 
     fn ask(&self, method: &str, path: &str, body: &str) -> String {
@@ -44,8 +51,27 @@ impl Class {
     }
 
     fn command(&self, text: &str) {
-        let answer = self.ask("POST", &format!("/{}/command", self.projector), text);
+        let answer = self.command_with(&format!("{}{OWN_ORIGIN}", self.cookie), text);
         assert!(answer.contains("done"), "{text}: {answer}");
+    }
+
+    fn command_with(&self, headers: &str, text: &str) -> String {
+        let stream = request_with(self.port, "POST", "/projector/command", headers, text).expect("a connection");
+        std::io::read_to_string(stream).expect("an answer")
+    }
+
+    /// Returns the first event that a projector gets now.
+    fn hello(&self) -> Value {
+        let stream = request_with(self.port, "GET", "/projector/events", &self.cookie, "").expect("a connection");
+        let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
+        let hello = lines.find_map(|line| Some(line.strip_prefix("data: ")?.to_string()));
+        serde_json::from_str(&hello.expect("a hello")).expect("JSON")
+    }
+
+    /// Returns the recorded commands, without their times.
+    fn commands(&self) -> Vec<String> {
+        let timed: Vec<String> = serde_json::from_value(self.hello()["commands"].take()).expect("commands");
+        timed.iter().map(|timed| timed.split_once(' ').expect("a time").1.to_string()).collect()
     }
 }
 
@@ -57,9 +83,14 @@ impl Drop for Class {
 }
 
 fn request(port: u16, method: &str, path: &str, body: &str) -> Option<TcpStream> {
+    request_with(port, method, path, "", body)
+}
+
+fn request_with(port: u16, method: &str, path: &str, headers: &str, body: &str) -> Option<TcpStream> {
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).ok()?;
     let length = body.len();
-    write!(stream, "{method} {path} HTTP/1.1\r\nhost: localhost\r\ncontent-length: {length}\r\n\r\n{body}").ok()?;
+    let head = format!("{method} {path} HTTP/1.1\r\nhost: localhost\r\n{headers}content-length: {length}");
+    write!(stream, "{head}\r\n\r\n{body}").ok()?;
     Some(stream)
 }
 
@@ -178,21 +209,14 @@ fn phones_run_a_user_program() {
 #[ignore = "slow"]
 fn phone_and_projector_tokens_grant_only_their_own_access() {
     let class = Class::start(&[]);
-    let (phone, projector) = (&class.phone, &class.projector);
+    let phone = &class.phone;
     assert!(class.ask("GET", "/", "").contains("404"), "nobody gets in without a token");
     assert!(class.ask("POST", &format!("/{phone}/command"), "kill 1").contains("400"), "a phone commands nobody");
     assert!(class.ask("POST", &format!("/{phone}/say?"), "dies").contains("400"), "who has no seat says nothing");
     let ana = Phone::open(&class, 1);
     until("the laptop knows her", || (ana.believed("alive") == 1).then_some(()));
     let say = |text: &str| class.ask("POST", &format!("/{phone}/say?the-key-of-phone-1"), text);
-    let names = || {
-        let stream = request(class.port, "GET", &format!("/{projector}/events"), "").expect("the news");
-        let hello = BufReader::new(stream)
-            .lines()
-            .map_while(Result::ok)
-            .find_map(|line| Some(line.strip_prefix("data: ")?.to_string()));
-        serde_json::from_str::<Value>(&hello.expect("a hello")).expect("JSON")["faces"]["names"].clone()
-    };
+    let names = || class.hello()["faces"]["names"].take();
     say("named Ana\n");
     assert_eq!(names(), json!({ "2": "Ana" }));
     class.command("unname 2");
@@ -211,4 +235,65 @@ fn a_reconnected_phone_is_told_what_the_others_believe() {
     let stream = request(class.port, "GET", &format!("/{}/hear?the-key-of-phone-1", class.phone), "").unwrap();
     let mut objects = BufReader::new(stream).lines().map(Result::unwrap).filter(|line| line.starts_with("data: {"));
     assert_eq!(objects.nth(1).unwrap(), r#"data: {"alive":1}"#);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_projectors_link_trades_its_token_for_a_cookie() {
+    let class = Class::start(&[]);
+    let (token, cookie) = (&class.projector, &class.cookie);
+    let answer = class.ask("GET", &format!("/{token}?present"), "");
+    for part in ["HTTP/1.1 303", "location: /projector?present\r\n", "; HttpOnly", "; SameSite=Strict"] {
+        assert!(answer.contains(part), "{part}: {answer}");
+    }
+    let page = class.ask("GET", "/projector", "");
+    assert!(page.starts_with("HTTP/1.1 200") && !page.contains(token), "a shared link opens, and has no secret");
+    assert!(class.ask("GET", "/projector/events", "").starts_with("HTTP/1.1 403"));
+    assert!(class.ask("POST", &format!("/{token}/command"), "kill 1").starts_with("HTTP/1.1 404"));
+    for headers in [
+        OWN_ORIGIN.to_string(),
+        format!("{}{OWN_ORIGIN}", cookie.replace(token, &class.phone)),
+        cookie.clone(),
+        format!("{cookie}origin: http://localhost:8000\r\n"),
+    ] {
+        assert!(class.command_with(&headers, "kill 1").starts_with("HTTP/1.1 403"), "{headers}");
+    }
+    assert_eq!(class.commands(), [""; 0]);
+    let among_others = cookie.replace("cookie: ", "cookie: name=Jürgen; ");
+    assert!(class.command_with(&format!("{among_others}{OWN_ORIGIN}"), "kill 1").contains("done"));
+    assert_eq!(class.commands(), ["kill 1"]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_nodes_first_start_is_recorded_as_a_join() {
+    let class = Class::start(&[]);
+    assert_eq!(class.commands(), [""; 0]);
+    let phone = Phone::open(&class, 1);
+    until("the laptop knows the phone", || (phone.believed("alive") == 1).then_some(()));
+    class.command("kill 1");
+    class.command("restart 1");
+    class.ask("POST", &format!("/{}/say?the-key-of-phone-1", class.phone), "dies\nstarts\n");
+    assert_eq!(class.commands(), ["joined 2 via 1", "kill 1", "restart 1", "kill 2", "restart 2"]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_projector_is_told_the_loss_and_latency_in_force() {
+    let class = Class::start(&["--set", "loss=7%"]);
+    assert_eq!(class.hello()["faces"]["network"], json!({ "loss": "7%", "latency": "0ms" }));
+    class.command("set latency 1s");
+    assert_eq!(class.hello()["faces"]["network"], json!({ "loss": "7%", "latency": "1s" }));
+    let answer = class.command_with(&format!("{}{OWN_ORIGIN}", class.cookie), "set probe-interval 2s");
+    assert!(answer.contains("only in a simulation"), "{answer}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn total_loss_in_a_class_stops_tcp_too() {
+    let class = Class::start(&["--set", "probe-interval=300ms", "--set", "probe-timeout=150ms"]);
+    let phone = Phone::open(&class, 1);
+    until("the laptop knows the phone", || (phone.believed("alive") == 1).then_some(()));
+    class.command("set loss 100%");
+    until("the laptop takes the phone for dead", || (phone.believed("dead") == 1).then_some(()));
 }

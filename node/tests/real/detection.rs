@@ -5,6 +5,7 @@ use gossip_workshop::lab::{self, Plan, Until};
 use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
+use std::process::Command;
 use std::time::Instant;
 
 const NODES: u16 = 5;
@@ -75,4 +76,23 @@ fn real_swim_nodes_detect_a_kill_in_the_simulated_time() {
         percentile(&at_most, 50) >= min && percentile(&at_least, 50) < p99 + SLACK,
         "{at_least:.2?} to {at_most:.2?} s; 99% of simulated runs take {min:.2} to {p99:.2} s"
     );
+}
+
+#[test]
+#[ignore = "slow"]
+fn total_loss_at_a_real_node_stops_its_tcp_too() {
+    let mut cluster = Cluster::stopped(2, &[]);
+    let mut start = |node: u16, loss: &str| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_gossip-node"));
+        command.args(["--protocol", "swim", "--id", &node.to_string(), "--set", loss]);
+        command.args(["--port", &cluster.port(node).to_string(), "--neighbors", &cluster.port(3 - node).to_string()]);
+        command.args(KNOBS.iter().flat_map(|(name, value)| ["--set".to_string(), format!("{name}={value}")]));
+        cluster.spawn(node, &mut command);
+    };
+    start(1, "loss=100%");
+    // Node 2 joins through node 1, which thus learns of it. But no ping of node 1 gets out, not even over TCP.
+    start(2, "loss=0%");
+    until("node 1 takes node 2 for dead", || {
+        (cluster.ask(1, "GET", "/state")?["beliefs"]["2"] == "dead").then_some(())
+    });
 }

@@ -14,8 +14,8 @@ use crate::fingerprint::Fingerprint;
 use crate::kit::views::Views;
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::{
-    Alarm, Belief, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Reporter, Start,
-    Update, View, Wire,
+    Alarm, Belief, Context, Deed, Info, Knowledge, Known, Means, MessageKind, Needs, NodeId, Note, Order, Protocol,
+    Reporter, Start, Update, View, Wire,
 };
 use crate::report::Origin;
 use crate::settings::{ABSENT, Settings};
@@ -31,6 +31,15 @@ use std::rc::Rc;
 const MAX_LAG: Duration = Duration::from_millis(600);
 /// How often a node polls the recording, which may still be growing, for its next event.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
+
+/// The command that records a node's first start, such as when a phone joins a class.
+pub const JOINED: Deed = Deed {
+    name: "joined",
+    label: "Join",
+    usage: "joined NODES [via NODE]",
+    help: "Records that these real nodes started for the first time, and contacted the given node.",
+    needs: Needs::Newcomers,
+};
 
 /// The protocol that replays a recording of real nodes.
 #[derive(Clone, Debug)]
@@ -109,6 +118,7 @@ impl Protocol for Recorded {
         help: "A recording of the events that real nodes reported.",
         knobs: KNOBS,
         messages: &[],
+        deeds: &[JOINED],
         tells_crashes: true,
         ..Info::PLAIN
     };
@@ -176,7 +186,11 @@ impl Protocol for Recorded {
         self.replay_due(node, ctx);
     }
 
-    fn check(&self, _: Order<'_>) -> Result<(), Problem> {
+    fn check(&self, order: Order<'_>) -> Result<(), Problem> {
+        // The only command of this protocol is `JOINED`.
+        if matches!(order, Order::Do(_)) {
+            return Ok(());
+        }
         Err(Problem::new(
             "command",
             "A recording of real nodes cannot be changed. Start a new run to try something else.",
