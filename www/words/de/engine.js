@@ -82,8 +82,8 @@ export default {
   'The extra delay for messages between zones. Use the delay command to set the latency between specific zones or nodes.':
     'Wie viel länger eine Nachricht von einer Zone in eine andere braucht; dazu braucht es Zonen. Der Befehl delay gibt einem einzelnen Paar von Zonen oder Knoten eine eigene Latenz.',
   'Packet loss': 'Paketverlust',
-  'The probability that a packet is lost. TCP resends it, so its messages are late. With the rounds or sweep clock, the probability that a whole exchange fails. On real nodes and phones, only datagrams are lost.':
-    'Die Wahrscheinlichkeit, dass ein Paket verloren geht. TCP sendet es erneut, seine Nachrichten kommen also später. Beim Takt rounds oder sweep die Wahrscheinlichkeit, dass ein ganzer Austausch misslingt. Auf echten Knoten und Handys gehen nur Datagramme verloren.',
+  'The probability that a packet is lost. TCP resends it, so its messages are late. With the rounds or sweep clock, the probability that a whole exchange fails.':
+    'Die Wahrscheinlichkeit, dass ein Paket verloren geht. TCP sendet es erneut, seine Nachrichten kommen also später. Beim Takt rounds oder sweep die Wahrscheinlichkeit, dass ein ganzer Austausch misslingt.',
   Duplication: 'Verdopplung',
   'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
     'Die Wahrscheinlichkeit, dass ein Datagramm zweimal ankommt, jede Kopie mit eigener Verzögerung. Ohne Wirkung beim Takt rounds oder sweep.',

@@ -83,8 +83,8 @@ export default {
   'The extra delay for messages between zones. Use the delay command to set the latency between specific zones or nodes.':
     'Cuánto más tarda un mensaje de una zona a otra; hacen falta zonas. La orden delay da su propia latencia a una sola pareja de zonas o de nodos.',
   'Packet loss': 'Pérdida de paquetes',
-  'The probability that a packet is lost. TCP resends it, so its messages are late. With the rounds or sweep clock, the probability that a whole exchange fails. On real nodes and phones, only datagrams are lost.':
-    'La probabilidad de que se pierda un paquete. TCP lo reenvía, así que sus mensajes llegan tarde. Con el reloj rounds o sweep, la probabilidad de que falle un intercambio entero. En nodos reales y móviles solo se pierden datagramas.',
+  'The probability that a packet is lost. TCP resends it, so its messages are late. With the rounds or sweep clock, the probability that a whole exchange fails.':
+    'La probabilidad de que se pierda un paquete. TCP lo reenvía, así que sus mensajes llegan tarde. Con el reloj rounds o sweep, la probabilidad de que falle un intercambio entero.',
   Duplication: 'Duplicación',
   'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
     'La probabilidad de que un datagrama llegue dos veces, cada copia con su retraso. No tiene efecto con el reloj rounds o sweep.',
