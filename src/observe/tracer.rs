@@ -4,13 +4,17 @@
 //! the [`Filter`] are kept, along with their causes. Memory use thus depends on the filter, not on the cluster's
 //! traffic.
 
+mod replayed;
+
 use super::call::{Envelope, Input};
 use super::event::{Counter, Delivery, Event, Kind, Phi, Process, TraceAttempt};
 use super::follower::Follower;
 use super::state_row::StateRow;
 use super::{Fate, Flight, Occasion};
-use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Update, Urgency};
+use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Shape, Update, Urgency};
+use crate::report::Origin;
 use crate::time::Instant;
+use replayed::Replayed;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -50,6 +54,10 @@ pub(crate) trait StateReader {
     fn excessive_phi(&self, node: NodeId, subject: NodeId) -> Option<Phi>;
     fn rows(&self, node: NodeId) -> Vec<StateRow>;
     fn update_name(&self, update: Update) -> String;
+    /// Returns the shape of each message kind, if the run is a recording of real nodes.
+    fn recorded_shapes(&self) -> Option<Vec<Shape>>;
+    /// Returns the cause that a recording of real nodes gives for a note of the latest handler.
+    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin>;
 }
 
 /// The events of one replay.
@@ -78,6 +86,8 @@ pub(crate) struct Tracer {
     in_flight: Vec<Option<Sent>>,
     timer_names: Vec<Rc<str>>,
     nodes: Vec<NodeTrace>,
+    /// Set only for a recording of real nodes.
+    replayed: Option<Replayed>,
 }
 
 #[derive(Clone)]
@@ -137,6 +147,7 @@ impl Tracer {
             last_send: None,
             in_flight: Vec::new(),
             timer_names: Vec::new(),
+            replayed: state.recorded_shapes().map(Replayed::new),
         })
     }
 
@@ -259,7 +270,7 @@ impl Tracer {
         let kept = [from, to].into_iter().chain(prompter).any(|node| self.is_selected(node));
         let (carries, is_monitored) = (flight.carries(), self.is_monitored);
         let send = Kind::Send { to, kind, due: arrives.into(), carries, is_monitored, attempts: RefCell::default() };
-        let event = self.create(sent, from, self.current.clone(), send);
+        let event = self.create(sent, from, self.cause_of_send(to, kind), send);
         if kept {
             self.keep(&event);
         }
@@ -319,6 +330,9 @@ impl Tracer {
         let event = self.create(at, to, sent.map(|sent| sent.event), Kind::Receive(from));
         if kept {
             self.keep(&event);
+        }
+        if let Some(replayed) = &mut self.replayed {
+            replayed.add_arrival(&event);
         }
         self.enter(Some(event));
     }
@@ -448,7 +462,12 @@ impl Tracer {
             Note::TookOver { from, .. } if everything => Kind::Takeover(from),
             _ => return,
         };
-        self.record(at, node, kind);
+        let cause = match state.note_origin(node, &note) {
+            Some(origin) => self.recorded_cause(at, node, origin),
+            None => self.current.clone(),
+        };
+        let event = self.create(at, node, cause, kind);
+        self.keep(&event);
     }
 }
 

@@ -7,8 +7,8 @@ use crate::observe::Observer;
 use crate::observe::event::{Counter, Phi};
 use crate::observe::state_row::{self, StateRow};
 use crate::observe::tracer::{Filter, StateReader, Topic, Tracer};
-use crate::protocol::{Belief, Effect, NodeId, Protocol, Update};
-use crate::report::Detector;
+use crate::protocol::{Belief, Effect, NodeId, Note, Protocol, Shape, Update};
+use crate::report::{Detector, Origin};
 use crate::sim::{QueuedEvent, Simulation};
 use crate::time::{Duration, Instant};
 
@@ -133,5 +133,13 @@ impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
 
     fn update_name(&self, update: Update) -> String {
         self.name(update)
+    }
+
+    fn recorded_shapes(&self) -> Option<Vec<Shape>> {
+        self.protocol.written().map(|_| self.protocol.messages().iter().map(|kind| kind.shape).collect())
+    }
+
+    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin> {
+        self.protocol.reporter().note_origin(self.node(node), note)
     }
 }
