@@ -1,6 +1,8 @@
 //! Recordings of real nodes: they play while lines are still being appended, and replay to the same digest.
 
 use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::reports::questions::QuestionAction;
+use gossip_workshop::engine::why::Why;
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
@@ -69,7 +71,9 @@ fn late_lines_apply_at_the_current_time_and_leave_the_past_unchanged() {
 #[test]
 fn a_recording_rejects_commands_and_malformed_lines() {
     let mut run = begin(&setup(HEAD, &[]));
-    assert!(["inject 1", "kill 2", "set loss 10%"].iter().all(|command| run.command(command).is_err()));
+    assert!(
+        ["inject 1", "kill 2", "joined 2 via 1", "set loss 10%"].iter().all(|command| run.command(command).is_err())
+    );
     for wrong in ["hello", "5 1 dances", "5 0 does", "5 1 sends 2 0 24 1:0", "5 1 does dead:x"] {
         assert!(run.append(&setup(wrong, &[])).is_err(), "{wrong}");
         assert!(registry::BUILTIN.check(&setup(wrong, &[])).is_err(), "{wrong}");
@@ -106,4 +110,42 @@ fn extra_whitespace_does_not_change_a_recording() {
     for (old, new) in [("\n", " \n"), ("\n", "\t\r\n"), ("\n", "\n  "), (" ", "  "), (" ", "\t")] {
         assert_eq!(result(&text.replace(old, new)), (2, digest), "{new:?}");
     }
+}
+
+#[test]
+fn a_first_start_counts_as_a_join_and_replays_to_the_same_digest() {
+    let mut first = setup(HEAD, &[]);
+    first.knobs.insert("absent".into(), "2".into());
+    let mut run = begin(&first);
+    run.append(&setup("", &["1s joined 2 via 1"])).expect("a join");
+    run.advance(millis(1_500), u64::MAX);
+    assert_eq!(run.status().up, 2);
+    assert_eq!(run.reports().unwrap().questions().questions[0].action, QuestionAction::Join);
+    assert_eq!(replayed(&*run), run.digest());
+}
+
+/// Returns the chain of events behind the first belief of `node`, as each event's node and kind.
+fn why(events: &str, node: u32) -> Vec<String> {
+    let mut run = begin(&setup(&format!("since 0\nmessage push push news\n{events}"), &[]));
+    run.advance(millis(5_000), u64::MAX);
+    let mut why = Why::new(&*run, NodeId::new(node), None).expect("a belief");
+    let explanation = std::iter::repeat_with(|| why.advance(&*run, 10_000)).flatten().next().unwrap();
+    explanation.events.iter().map(|event| format!("{} {}", event.node, event.kind)).collect()
+}
+
+#[test]
+fn why_starts_at_the_write_and_not_at_the_message_that_the_replay_waited_for() {
+    let events = "1000000 3 sends 1 0 24\n1000100 1 hears 3 1000000 known\n1100000 1 does wrote:1:1\n\
+                  1200000 1 sends 3 0 24 1:1\n1200100 3 hears 1 1200000 useful learned:1:1\n";
+    assert_eq!(why(events, 1), ["1 write"]);
+    assert_eq!(why(events, 3), ["1 write", "1 send", "3 receive", "3 learn"]);
+}
+
+#[test]
+fn why_names_the_message_that_really_brought_an_update() {
+    // Node 2 is 300 ms behind, so its push arrives last, and that handler also replays node 1's.
+    let events = "500000 1 does wrote:1:1\n1000000 1 sends 2 0 24 1:1\n1000100 2 hears 1 1000000 useful learned:1:1\n\
+                  1000200 2 sends 3 0 24\n1000300 3 hears 2 1000200 heard\n\
+                  1100000 1 sends 3 0 24 1:1\n1100100 3 hears 1 1100000 useful learned:1:1\n";
+    assert_eq!(why(events, 3), ["1 write", "1 send", "3 receive", "3 learn"]);
 }
