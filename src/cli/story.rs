@@ -173,6 +173,7 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
         (Some(Action::Resume), ..) => format!("Resumed {nodes}"),
         (Some(Action::Isolate), ..) => format!("Isolated {nodes}"),
         (Some(Action::Join), ..) if matches!(command, Some(Command::AddNode { .. })) => format!("Added {nodes}"),
+        (Some(Action::Join), ..) if done.command.starts_with("joined ") => format!("Joined the cluster: {nodes}"),
         (Some(Action::Join), ..) => format!("Told {nodes} to join"),
         (Some(Action::Leave), ..) => format!("Told {nodes} to leave"),
         (Some(Action::Rolling), ..) => format!("Began a rolling restart of {nodes}"),

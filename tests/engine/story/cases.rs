@@ -247,6 +247,13 @@ fn a_real_nodes_write_has_its_line() {
 }
 
 #[test]
+fn a_real_node_joins_without_being_told_to() {
+    let recording = "gossip 8; protocol recorded; nodes 2; set absent 1; at 1s joined 2 via 1\n| since 0";
+    let lines = lines_of(&gossip_lab(&["replay"], recording, "real-join.gossip"));
+    assert_eq!(lines, ["Joined the cluster: node 2"]);
+}
+
+#[test]
 fn a_clock_that_stops_at_zero_says_how_far_it_moved() {
     let text = output(&["run"], "protocol cassandra; nodes 3; at 10s clock 2 -1h; at 20s put 1 item soup");
     let expected = "Clock change of -1h at node 2: it moved back only 10.000 s, because a clock stops at zero; \

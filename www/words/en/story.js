@@ -83,7 +83,7 @@ export const storyLines = {
 
   /**
    * @type {Record<
-   *   Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut'> | 'forcedFailover' | 'takeover',
+   *   Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut'> | 'forcedFailover' | 'takeover' | 'joined',
    *   (action: ActionFacts) => string
    * >}
    */
@@ -103,6 +103,7 @@ export const storyLines = {
     },
     heal: (a) => (a.isPartial ? 'Restored some links' : `Healed${a.hasResult ? '' : ' the network'}`),
     join: (a) => (a.isNew ? `Added ${named(a.nodes)}` : `Told ${target(a)} to join`),
+    joined: (a) => `${named(a.nodes, 'Node')} joined`,
     leave: (a) => `Told ${target(a)} to leave`,
     rolling: (_action) => 'Began a rolling restart',
     failover: (a) => `Told ${target(a)} to fail over`,
