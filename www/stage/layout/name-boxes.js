@@ -13,6 +13,7 @@ import { distanceTo, LINE_HEIGHT, overlaps } from './boxes.js';
  * @property {number} fontSize
  * @property {(text: string) => number} widthOf
  * @property {Box[]} [taken]
+ * @property {number} [maxWidth] In ems. A longer name is shortened.
  */
 
 /** In ems: the widest name, its distance from its node, and the least distance from anything else. */
@@ -29,8 +30,8 @@ const CLEAR_ANGLE = Math.PI / 3;
  * @param {string} name
  * @param {Room} room
  */
-function shortened(name, { fontSize, widthOf }) {
-  const fits = (/** @type {string} */ text) => widthOf(text) <= MAX_WIDTH * fontSize;
+function shortened(name, { fontSize, widthOf, maxWidth = MAX_WIDTH }) {
+  const fits = (/** @type {string} */ text) => widthOf(text) <= maxWidth * fontSize;
   if (fits(name)) return name;
   let kept = '';
   for (const character of name) {
