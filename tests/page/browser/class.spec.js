@@ -18,7 +18,7 @@ async function freePort() {
 
 test('a phone becomes a node, dies, and the others find out @real', async ({ page, browser }) => {
   const phones = await Promise.all([1, 2].map(async () => (await browser.newContext(PHONE)).newPage()));
-  const flags = ['class', '--host', '127.0.0.1', '--port', String(await freePort()), '--set', 'probe-interval=300ms', '--set', 'probe-timeout=150ms'];
+  const flags = ['class', '--host', '127.0.0.1', '--port', String(await freePort()), '--set', 'probe-interval=300ms', '--set', 'probe-timeout=150ms', '--page', 'www/dist/gossip-workshop.html'];
   const laptop = spawn('target/optimized/gossip-node', flags, { stdio: ['ignore', 'pipe', 'inherit'] });
   try {
     let printed = '';
@@ -44,6 +44,8 @@ test('a phone becomes a node, dies, and the others find out @real', async ({ pag
     await ana.reload();
     await expect(ana.getByLabel(words.phone.name)).toHaveValue('Ana');
     await expect(ana.getByRole('status')).toContainText(words.phone.known(2));
+    await expect(page.locator('.story')).toContainText('Node 3 joined');
+    await expect(page.locator('.story')).not.toContainText(/Tried|Restarted (node )?3/);
     await page.getByRole('button', { name: 'Inject' }).click();
     await expect(status(page)).toContainText(words.status.know(3, 3));
     await ana.getByRole('button', { name: 'Crash' }).tap();
@@ -54,5 +56,31 @@ test('a phone becomes a node, dies, and the others find out @real', async ({ pag
   } finally {
     laptop.kill();
     await Promise.all(phones.map((phone) => phone.context().close()));
+  }
+});
+
+test('the projector hides its token, and its menus show the values in force @real', async ({ page, browser }) => {
+  const flags = ['class', '--host', '127.0.0.1', '--port', String(await freePort()), '--set', 'loss=25%', '--page', 'www/dist/gossip-workshop.html'];
+  const laptop = spawn('target/optimized/gossip-node', flags, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const stranger = await (await browser.newContext()).newPage();
+  try {
+    let printed = '';
+    laptop.stdout.on('data', (text) => (printed += text));
+    await expect.poll(() => printed).toMatch(/http:\S+\n/);
+    const link = new URL(printed.match(/http:\S+/)[0]);
+    await page.goto(link.href);
+    const loss = page.locator('.gathering').getByLabel('Packet loss');
+    await expect(loss).toHaveValue('25%');
+    expect(page.url()).toBe(`${link.origin}/projector`);
+    expect(await page.evaluate(() => document.cookie)).toBe('');
+    await Promise.all([page.waitForResponse(/command$/), loss.selectOption('60%')]);
+    await page.reload();
+    await expect(loss).toHaveValue('60%');
+
+    await stranger.goto(page.url());
+    await expect(stranger.getByText(words.classroom.locked).first()).toBeVisible();
+  } finally {
+    laptop.kill();
+    await stranger.context().close();
   }
 });

@@ -9,6 +9,7 @@ import { selectTab, status } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const PROGRAM = 'target/optimized/gossip-node';
+const PAGE = ['--page', 'www/dist/gossip-workshop.html'];
 
 /** Four ports in a row that nobody listens at. */
 async function freePorts() {
@@ -25,7 +26,7 @@ test('four real nodes: update, Ctrl+C and restart @real', async ({ page }) => {
   const nodes = [];
   const start = async (id) => {
     const neighbors = ports.filter((_, i) => i !== id - 1).join(',');
-    nodes[id] = spawn(PROGRAM, ['--port', ports[id - 1], '--id', id, '--neighbors', neighbors], { stdio: ['ignore', 'pipe', 'inherit'] });
+    nodes[id] = spawn(PROGRAM, ['--port', ports[id - 1], '--id', id, '--neighbors', neighbors, ...PAGE], { stdio: ['ignore', 'pipe', 'inherit'] });
     await once(nodes[id].stdout, 'data');
   };
   const update = () => fetch(`http://localhost:${ports[0]}/update`, { method: 'POST' }).then((answer) => answer.json());
@@ -46,9 +47,16 @@ test('four real nodes: update, Ctrl+C and restart @real', async ({ page }) => {
     await start(3);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.caughtUp(3));
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
+    await test.step('no new run takes the place of the real nodes', async () => {
+      await expect(page.getByRole('button', { name: words.actions.newRun[0] })).toHaveCount(0);
+      await page.keyboard.press('n');
+      await expect(page.getByText(words.card.real).first()).toBeVisible();
+      await expect(page.getByText('Live', { exact: true })).toBeVisible();
+    });
     await test.step('a node that speaks no more than JSON takes part', async () => {
       await fetch(`http://localhost:${ports[0]}/gossip?from=5`, { method: 'POST', body: '{"5":1}' });
       await expect(status(page)).toContainText('of 5 know');
+      await expect(page.locator('.story')).toContainText('Node 5 joined');
     });
     await test.step('what was seen can be seen again', async () => {
       await page.keyboard.press('Home');
@@ -64,7 +72,7 @@ test('four real nodes: update, Ctrl+C and restart @real', async ({ page }) => {
 test('the page shows which foreign nodes are up, and reopens its recording @real', async ({ page }) => {
   const ports = await freePorts();
   const foreign = (id) => spawn(process.execPath, ['node/tests/foreign/neighbor.mjs', id, ports[id - 1], ports[0]]);
-  const first = spawn(PROGRAM, ['--port', ports[0], '--id', 1, '--neighbors', ports.slice(1).join(','), '--set', 'interval=200ms']);
+  const first = spawn(PROGRAM, ['--port', ports[0], '--id', 1, '--neighbors', ports.slice(1).join(','), '--set', 'interval=200ms', ...PAGE]);
   const nodes = [first, ...[2, 3, 4].map(foreign)];
   try {
     await once(first.stdout, 'data');

@@ -1,10 +1,10 @@
 /** The phones of a room, as the laptop between them tells of them: one stream of lines, with the recording so far in front. */
 import { Recording } from './recording.js';
 
-/** @typedef {{ names: Record<string, string>, size: number, phones: number }} Faces  Who is called how; how many the picture has room for; how many phones have come. */
+/** @typedef {{ names: Record<string, string>, size: number, phones: number, network: Record<string, string> }} Faces  Who is called how; how many the picture has room for; how many phones have come; the loss and latency in force. */
 
 /** What this page understands; the laptop says which version it speaks. */
-const VERSION = 1;
+const VERSION = 2;
 
 export class Classroom extends Recording {
   /** Nobody is asked one by one. @type {Map<number, string>} */
@@ -12,14 +12,14 @@ export class Classroom extends Recording {
   /** Where phones come in. @type {string[]} */
   links = [];
   /** @type {Faces} */
-  faces = { names: {}, size: 0, phones: 0 };
+  faces = { names: {}, size: 0, phones: 0, network: {} };
   #place = '';
   /** @type {EventSource | null} */
   #stream = null;
 
   /**
    * Looks for the class. @param {string} address @returns {Promise<import('../../engine/types.js').Setup>}
-   * @throws {'silent' | 'version'}
+   * @throws {'silent' | 'locked' | 'version'}
    */
   open(address) {
     this.#place = `http://${address}`;
@@ -27,7 +27,8 @@ export class Classroom extends Recording {
     this.#stream = stream;
     stream.addEventListener('message', ({ data }) => data.split('\n').forEach((/** @type {string} */ line) => this.#take(line)));
     return new Promise((resolve, reject) => {
-      stream.addEventListener('error', () => reject('silent'));
+      // A browser gives up on a stream only after a refusal. Without any response, it tries again.
+      stream.addEventListener('error', () => reject(stream.readyState === EventSource.CLOSED ? 'locked' : 'silent'));
       stream.addEventListener('hello', ({ data }) => {
         const { version, at, since, links, faces, commands, program } = JSON.parse(data);
         if (version !== VERSION) return reject('version');

@@ -18,7 +18,9 @@ import { Recording } from './recording.js';
 
 /** What this page understands; a node says which version it speaks. */
 const VERSION = 1;
-/** Whoever has not answered by then counts as dead until it does. */
+/** Each node takes a socket. Chromium has 256 for all its tabs, and lets further connections wait without an error. */
+export const MAX_WATCHED = 200;
+/** The picture starts without whoever has not answered by then. */
 const PATIENCE_MS = 1500;
 /** A node that only others tell of, and that they have not heard for so long, counts as dead, too. */
 const SILENT_MS = 10_000;
@@ -42,6 +44,17 @@ export class Cluster extends Recording {
    * @type {Set<number>}
    */
   #connected = new Set();
+  /**
+   * The nodes whose first connection has neither opened nor failed. The browser may be out of sockets, so they do not
+   * count as dead.
+   * @type {Set<number>}
+   */
+  #unanswered = new Set();
+  /**
+   * The nodes that have run, of those that came after the beginning.
+   * @type {Set<number>}
+   */
+  #joined = new Set();
   /** @type {Map<string, EventSource>} */
   #streams = new Map();
   #reconnectTimer = 0;
@@ -51,7 +64,7 @@ export class Cluster extends Recording {
   /**
    * Looks for a cluster through one of its nodes.
    * @param {string} address @returns {Promise<import('../../engine/types.js').Setup>}
-   * @throws {'silent' | 'version'}
+   * @throws {'silent' | 'version' | 'large'}
    */
   async open(address) {
     const hello = await this.#listen(address, 2 * PATIENCE_MS);
@@ -61,9 +74,12 @@ export class Cluster extends Recording {
     const host = address.replace(/:\d+$/, '');
     // What a node calls this machine is another one to who looks on from afar.
     for (const [node, at] of Object.entries(hello.nodes)) this.addresses.set(Number(node), at.replace(/^(127\.0\.0\.1|localhost)(?=:)/, host));
+    if (this.addresses.size > MAX_WATCHED) throw 'large';
     const others = [...this.addresses].filter(([node]) => node !== hello.node);
-    const hellos = [hello, ...(await Promise.all(others.map(([, at]) => this.#listen(at, PATIENCE_MS))))].filter((one) => one !== null);
+    for (const [node] of others) if (!this.#polled.has(node)) this.#unanswered.add(node);
+    const hellos = [hello, ...(await Promise.all(others.map(([node, at]) => this.#listen(at, PATIENCE_MS, node))))].filter((one) => one !== null);
     this.#first = this.size;
+    for (const node of this.#unanswered) this.#up.add(node);
     const dead = Array.from({ length: this.#first }, (_, i) => i + 1).filter((node) => !this.#up.has(node));
     const head = [`since ${hello.at}`, ...(hello.believes ? ['believes'] : []), ...hello.messages.map(({ shape, name, label }) => `message ${shape} ${name} ${label}`)];
     this.begin(hello.at, hello.at, [...head, ...hellos.flatMap(initialLines)], dead.length > 0 ? [`0s kill ${dead}`] : []);
@@ -74,6 +90,11 @@ export class Cluster extends Recording {
   /** @param {number} node */
   isForeign(node) {
     return !this.#connected.has(node) && (this.#polled.has(node) || this.#told.has(node));
+  }
+
+  /** How many nodes the page has yet to hear from. */
+  get unanswered() {
+    return this.#unanswered.size;
   }
 
   get size() {
@@ -106,13 +127,14 @@ export class Cluster extends Recording {
   #setLiveness({ node, up, at }) {
     if (this.#connected.has(node)) return;
     this.#polled.add(node);
+    this.#unanswered.delete(node);
     this.#told.delete(node);
     if (up) this.#live(node, at - 1);
     else this.#die(node);
   }
 
-  /** Listens to a node from now on; the browser tries again by itself whenever it ends. @param {string} address @param {number} ms @returns {Promise<Hello | null>} */
-  #listen(address, ms) {
+  /** Listens to a node from now on; the browser tries again by itself whenever it ends. @param {string} address @param {number} ms @param {number} [expected]  The node at that address, if it is known. @returns {Promise<Hello | null>} */
+  #listen(address, ms, expected = 0) {
     const stream = new EventSource(`http://${address}/events`);
     this.#streams.set(address, stream);
     let node = 0;
@@ -122,6 +144,7 @@ export class Cluster extends Recording {
         /** @type {Hello} */
         const hello = JSON.parse(data);
         node = hello.node;
+        this.#unanswered.delete(expected);
         this.#live(node, hello.since);
         this.#connected.add(node);
         this.#told.delete(node);
@@ -135,6 +158,7 @@ export class Cluster extends Recording {
       stream.addEventListener('foreign', ({ data }) => this.#setLiveness(JSON.parse(data)));
       stream.addEventListener('error', () => {
         if (this.#connected.delete(node)) this.#die(node);
+        if (this.#unanswered.delete(expected) && !this.#told.has(expected)) this.#die(expected);
         if (node === 0) resolve(null);
       });
     });
@@ -144,17 +168,21 @@ export class Cluster extends Recording {
   #take(line, teller) {
     const [at, node] = line.split(' ', 2).map(Number);
     if (node !== teller && !this.#polled.has(node) && !this.#connected.has(node)) {
-      this.#live(node, at - 1);
+      this.#live(node, at - 1, teller);
       this.#told.set(node, Date.now());
     }
     this.note(line);
   }
 
-  /** @param {number} node @param {number} at  By the nodes' clock. */
-  #live(node, at) {
+  /** @param {number} node @param {number} at  By the nodes' clock. @param {number} [contact]  The node that it spoke to, if that is how the page knows. */
+  #live(node, at, contact) {
     if (this.#up.has(node)) return;
     this.#up.add(node);
-    if (this.since) this.befall(`${Math.max(0, at - this.since)}us restart ${node}`);
+    if (!this.since) return;
+    const isNew = node > this.#first && !this.#joined.has(node);
+    if (isNew) this.#joined.add(node);
+    const command = isNew ? `joined ${node}${contact ? ` via ${contact}` : ''}` : `restart ${node}`;
+    this.befall(`${Math.max(0, at - this.since)}us ${command}`);
   }
 
   /** @param {number} node */

@@ -51,7 +51,11 @@ export class Gathering {
   /** @param {Classroom} room @param {string} knob @param {readonly string[]} values */
   #field(room, knob, values) {
     const { label } = this.#app.catalog.protocols[0].knobs.find(({ name }) => name === knob) ?? { label: knob };
-    const set = (/** @type {any} */ { target }) => room.command(`set ${knob} ${target.value}`);
-    return html`<label>${label} <select @change=${set}>${values.map((value) => html`<option>${value}</option>`)}</select></label>`;
+    const current = room.faces.network[knob];
+    const options = values.includes(current) ? values : [...values, current];
+    const set = async (/** @type {any} */ { target }) => {
+      if (!(await room.command(`set ${knob} ${target.value}`))) target.value = room.faces.network[knob];
+    };
+    return html`<label>${label} <select @change=${set}>${options.map((value) => html`<option .selected=${value === current}>${value}</option>`)}</select></label>`;
   }
 }

@@ -47,6 +47,7 @@ export default (app) => {
 
   function caption() {
     if (watching.room) return watching.room.faces.phones === 0 ? words.classroom.scan : '';
+    if (watching.unanswered > 0) return words.real.unanswered(watching.unanswered);
     return watching.isOn ? exerciseCaption(run.shown, view, (node) => watching.port(node)) : '';
   }
 
@@ -58,6 +59,8 @@ export default (app) => {
     overrides: {
       real: {
         ...Object.fromEntries(SIMULATED_ONLY.map((name) => [name, REFUSED])),
+        // Real nodes cannot start over, and a simulation in their place would look the same.
+        newRun: { ...REFUSED, place: undefined },
         inject: { act: (_, nodes = view.chosen) => watching.write(nodes.length > 0 ? [...nodes] : [firstLiving(run.shown)]) },
         kill: instead('kill', (nodes = view.chosen) => strike(fitting(app, nodes, isLive)[0] ?? firstLiving(run.shown))),
         restart: instead('restart', (nodes = [firstDead()]) => strike(nodes[0])),
