@@ -7,6 +7,7 @@ use crate::knob::Problem;
 use crate::lab::grid::{self, Axis};
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
+use crate::lab::what_if::Measured;
 use crate::lab::{self, Digest, Outcome, Plan, Until};
 use crate::protocol::NodeId;
 use crate::settings::Setup;
@@ -69,7 +70,16 @@ pub fn read_edge_list(
 /// Throws a list of problems, also if a Python program crashes.
 #[wasm_bindgen]
 pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Float64Array, JsValue> {
-    let mut setup = from_js(setup)?;
+    trial_rows(from_js(setup)?, until, first, count, false)
+}
+
+/// Like `trials`, but a time whose outcome was due and did not come is infinite, as `summary` takes it.
+#[wasm_bindgen]
+pub fn ranked_trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Float64Array, JsValue> {
+    trial_rows(from_js(setup)?, until, first, count, true)
+}
+
+fn trial_rows(mut setup: Setup, until: &str, first: u32, count: u32, is_ranked: bool) -> Result<Float64Array, JsValue> {
     let mut wrong = problems(&setup);
     let until = parse_until(until).map_err(|problem| wrong.push(problem)).unwrap_or_default();
     if !wrong.is_empty() {
@@ -79,9 +89,13 @@ pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Flo
     let plan = Plan { until, cap: None, digest: Digest::Counters };
     let mut rows = Vec::with_capacity(count as usize * (METRICS.len() + 1));
     let mut crash = None;
+    let mut ranking = is_ranked.then(|| registry().ranking(&setup));
     let mut report = |seed, outcome: Outcome| {
         crash = crash.take().or_else(|| find_crash(&setup, seed, &outcome));
-        rows.extend(outcome.values.map(|value| value.unwrap_or(f64::NAN)));
+        rows.extend(match &mut ranking {
+            Some(ranking) => ranking.rank(seed, &outcome.values),
+            None => outcome.values.map(|value| value.unwrap_or(f64::NAN)),
+        });
         rows.push(f64::from(u8::from(outcome.ending == lab::Ending::Cap)));
     };
     let mut seeds = (0..count).map(|seed| first.wrapping_add(seed));
@@ -103,9 +117,32 @@ fn find_crash(setup: &Setup, seed: u32, outcome: &Outcome) -> Option<Problem> {
 }
 
 /// Returns the count, mean, sd, p5, p50, p95, min and max of `values`, ignoring NaN. Returns null if none are left.
+///
+/// Infinity stands for an unfinished run. Those are counted in `unfinished`, and a statistic that depends on one is
+/// infinite.
 #[wasm_bindgen]
 pub fn summary(values: &[f64]) -> JsValue {
-    to_js(&Summary::of(values.iter().copied().filter(|value| !value.is_nan()).collect()))
+    to_js(&Summary::of(values.to_vec()))
+}
+
+/// Like `summary`, for a list of `Measured` results.
+#[wasm_bindgen]
+pub fn summary_of_results(results: JsValue) -> Result<JsValue, JsValue> {
+    let results: Vec<Measured> = serde_wasm_bindgen::from_value(results)?;
+    Ok(to_js(&Summary::of(results.iter().filter_map(Measured::rank).collect())))
+}
+
+/// Returns the names of the settings that a run ignores, at its start and after each of its commands.
+#[wasm_bindgen]
+pub fn ignored_settings(setup: JsValue) -> Result<JsValue, JsValue> {
+    Ok(to_js(&registry().ignored_settings(&from_js(setup)?)))
+}
+
+/// Throws a problem that says what would make `setting` count, if all of a list of setups ignore it.
+#[wasm_bindgen]
+pub fn check_varied(setting: &str, setups: JsValue) -> Result<(), JsValue> {
+    let setups: Vec<Setup> = serde_wasm_bindgen::from_value(setups)?;
+    registry().check_varied(setting, &setups).map_err(|problem| refusal(&problem))
 }
 
 /// Returns a metric's theoretical mean as `value` (null if there is none), with an explanatory `sentence`. Throws a

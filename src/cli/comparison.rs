@@ -2,8 +2,9 @@
 
 use super::console::Crashes;
 use super::each::Outcomes;
-use super::relevant::{amount, has_failure_detector, index, unit};
+use super::relevant::{amount, index, unit};
 use super::report::{Described, counted};
+use super::statistics::{Summaries, UNFINISHED_RULE};
 use super::table;
 use crate::lab::Outcome;
 use crate::lab::grid::Cell;
@@ -18,7 +19,10 @@ struct Row<'a> {
     setup: &'a Setup,
     /// The setup's settings, as the table shows them.
     knobs: BTreeMap<String, String>,
+    /// The settings that its runs ignore.
+    ignored: Vec<&'static str>,
     runs: &'a Outcomes,
+    summaries: &'a Summaries,
     has_detector: bool,
     has_crashed: bool,
 }
@@ -34,13 +38,21 @@ struct Layout {
 }
 
 /// Returns the table, preceded by the settings that all combinations share and followed by a legend.
-pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes: &Crashes) -> String {
+pub fn text(
+    registry: &Registry,
+    cells: &[Cell],
+    outcomes: &[Outcomes],
+    summaries: &[Summaries],
+    crashes: &Crashes,
+) -> String {
     let protocols: BTreeSet<_> = cells.iter().map(|cell| &cell.setup.protocol).collect();
-    let detectors: Vec<_> = protocols.iter().copied().filter(|name| has_failure_detector(registry, name)).collect();
+    let detectors: Vec<_> = protocols.iter().copied().filter(|name| registry.has_failure_detector(name)).collect();
     let rows = cells.iter().zip(outcomes).enumerate().map(|(position, (Cell { setup, .. }, runs))| Row {
         setup,
         knobs: super::zeros::readable_settings(registry, setup),
+        ignored: registry.ignored_settings(setup),
         runs,
+        summaries: &summaries[position],
         has_detector: detectors.contains(&&setup.protocol),
         has_crashed: crashes.of_cell(position).is_some(),
     });
@@ -52,12 +64,13 @@ pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes:
     let varied: Vec<_> = varied.iter().map(|(name, _)| *name).collect();
     let shared: String = shared
         .iter()
+        .filter(|(name, _)| !rows.iter().all(|row| row.ignored.contains(name)))
         .map(|(name, value)| {
             format!("{name} {}, ", if *name == "topology" { super::topology::label(value) } else { value })
         })
         .collect();
     let runs = counted(outcomes.iter().map(Vec::len).sum(), "run");
-    let mut legend = layout.legend();
+    let mut legend = layout.legend(&rows);
     if protocols.iter().any(|name| *name == "push-sum") {
         legend += "In push-sum, converged does not mean that the estimates are right: see --answers.\n";
     }
@@ -80,7 +93,7 @@ impl Row<'_> {
     }
 
     fn metric(&self, name: &str) -> Option<Summary> {
-        self.summary(|outcome| outcome.metric(name))
+        self.summaries[index(name)]
     }
 
     fn nodes(&self) -> f64 {
@@ -108,6 +121,11 @@ impl Layout {
         Self { shows_detection, means, shows_rates: has_detector || has_several_protocols }
     }
 
+    /// Returns the name of the metric that times the outcome.
+    fn outcome(&self) -> &'static str {
+        if self.shows_detection { "detect_all" } else { "rounds_to_all" }
+    }
+
     fn headings(&self) -> Vec<&'static str> {
         let outcome = [if self.shows_detection { "detected" } else { "converged" }, "median", "p5–p95"];
         let cost = if self.shows_rates { ["messages/s", "bytes/s"] } else { ["messages", "bytes"] };
@@ -115,17 +133,18 @@ impl Layout {
     }
 
     fn figures(&self, row: &Row<'_>) -> Vec<String> {
-        let (name, applies) = match self.shows_detection {
-            true => ("detect_all", row.has_detector),
-            false => ("rounds_to_all", row.metric("informed").is_some()),
+        let name = self.outcome();
+        let applies = if self.shows_detection { row.has_detector } else { row.metric("informed").is_some() };
+        let none = || table::number(None);
+        let time = |value| {
+            format!("{} {}", table::number(Some(value)), unit(&METRICS[index(name)], row.runs[0].outcome.in_rounds))
         };
-        let (number, none) = (|value| table::number(Some(value)), || table::number(None));
         let mut figures = match row.metric(name) {
             _ if row.has_crashed => vec!["crashed".into(), none(), none()],
             Some(Summary { count, p5, p50, p95, .. }) => vec![
                 format!("{count}/{}", row.runs.len()),
-                format!("{} {}", number(p50), unit(&METRICS[index(name)], row.runs[0].outcome.in_rounds)),
-                format!("{}–{}", number(p5), number(p95)),
+                if p50.is_finite() { time(p50) } else { none() },
+                table::range(p5, p95),
             ],
             None if applies => vec![format!("0/{}", row.runs.len()), none(), none()],
             None => vec![none(); 3],
@@ -162,7 +181,7 @@ impl Layout {
         [with_labels(&["#"], &|number, _| vec![number.to_string()]), table::render(&[], key, &[], Some(1))].join("\n")
     }
 
-    fn legend(&self) -> String {
+    fn legend(&self, rows: &[Row<'_>]) -> String {
         let mut lines = vec![match self.shows_detection {
             true => "detected: Runs in which every live node detected every crash, and how long that took.".to_string(),
             false => "converged: Runs in which every live node got every update, and how long that took.".to_string(),
@@ -170,6 +189,10 @@ impl Layout {
         lines.extend(
             self.means.iter().map(|(name, heading)| format!("{heading}: {}, on average.", METRICS[index(name)].label)),
         );
+        let mut shown = self.means.iter().map(|(name, _)| *name).chain([self.outcome()]);
+        if shown.any(|name| rows.iter().any(|row| row.metric(name).is_some_and(|summary| summary.unfinished > 0))) {
+            lines.push(UNFINISHED_RULE.trim_end().into());
+        }
         lines.push(
             "Traffic is per node. Counts stop when a run ends: set --until to compare traffic or false alarms.\n\
              --answers times the last action instead, such as a heal or an average. --full shows every metric."

@@ -79,7 +79,7 @@ impl Selection {
         runs: impl Iterator<Item = (u32, &'a Outcome)> + Clone,
     ) -> Self {
         let values = |metric: usize| runs.clone().filter_map(move |(_, outcome)| outcome.values[metric]);
-        let detects = has_failure_detector(registry, protocol);
+        let detects = registry.has_failure_detector(protocol);
         let up = index("up");
         let applies = |metric: usize, when: When| match when {
             _ if values(metric).any(|value| value != 0.0) => true,
@@ -118,12 +118,6 @@ impl Selection {
 /// Returns the index in [`METRICS`] of a metric that exists.
 pub fn index(name: &str) -> usize {
     METRICS.iter().position(|metric| metric.name == name).expect("a metric's name")
-}
-
-/// Returns whether a protocol has a failure detector. Only a running instance can tell, so this starts a small cluster.
-pub fn has_failure_detector(registry: &Registry, protocol: &str) -> bool {
-    let Ok(entry) = registry.find(protocol) else { return false };
-    registry.begin(&entry.default_setup()).is_ok_and(|run| run.status().believes)
 }
 
 /// Formats a value in its [`unit()`].

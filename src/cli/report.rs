@@ -1,6 +1,5 @@
 //! Shared helpers for describing runs, as JSON and as text.
 
-use super::relevant::has_failure_detector;
 use crate::engine::reports::questions::{Conclusion, StoryEvent};
 use crate::lab::{Ending, Outcome, Until};
 use crate::registry::Registry;
@@ -73,12 +72,15 @@ impl<'a> Described<'a> {
         Self { protocol, nodes: whole(nodes), seed: whole(seed), topology, set: knobs, commands, setup }
     }
 
-    /// Describes the setup in one line of text.
+    /// Describes the setup in one line of text, without the settings that the run ignores.
     pub fn line(&self, registry: &Registry) -> String {
         let topology = super::topology::label(self.topology);
         let mut line = format!("{}, {} nodes, {topology}, seed {}", self.protocol, self.nodes, self.seed);
+        let ignored = registry.ignored_settings(self.setup);
         for (name, value) in super::zeros::readable_settings(registry, self.setup) {
-            line += &format!(", {name} {value}");
+            if !ignored.contains(&name.as_str()) {
+                line += &format!(", {name} {value}");
+            }
         }
         line
     }
@@ -123,7 +125,7 @@ pub fn ending_of(outcome: &Outcome) -> &'static str {
 pub fn checked_reason(registry: &Registry, setup: &Setup, until: Option<Until>, reason: &'static str) -> &'static str {
     if reason == ending(Ending::Cap)
         && until == Some(Until::Detected)
-        && !has_failure_detector(registry, &setup.protocol)
+        && !registry.has_failure_detector(&setup.protocol)
     {
         return "no crash was detected, because the protocol has no failure detector (try --protocol swim)";
     }

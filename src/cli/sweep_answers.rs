@@ -5,7 +5,8 @@ use super::answer::{Answers, conclude, horizon};
 use super::args::{PlanArgs, Sweep};
 use super::output::write_json;
 use super::report::Described;
-use super::{Failure, console, limits, progress, table};
+use super::statistics::UNFINISHED_RULE;
+use super::{Failure, console, each, limits, progress, table};
 use crate::engine::reports::questions::{ActionQuestion, Conclusion, QuestionState};
 use crate::knob::Problem;
 use crate::lab::grid::Cell;
@@ -21,7 +22,6 @@ use std::path::Path;
 
 const HEADING: [&str; 8] = ["", "question", "answered", "median s", "p5–p95", "no effect", "stuck", "waiting"];
 const CSV_COLUMNS: [&str; 8] = ["question", "answered", "no_effect", "stuck", "waiting", "p5", "p50", "p95"];
-const RUN_COLUMNS: [&str; 4] = ["seed", "question", "result", "seconds"];
 
 /// Prints a row for each combination and kind of awaited outcome, and the first run's result as an example of what was
 /// timed.
@@ -36,7 +36,7 @@ pub fn print(
         return Err(Problem::new("answers", format!("Questions are kept up to {MAX_NODES_ON_PAGE} nodes.")).into());
     }
     if let Some(path) = &args.each {
-        args.world.refuse_overwriting(path)?;
+        each::check_replaceable(path)?;
         if path.is_dir() || path.parent().is_some_and(|parent| parent != Path::new("") && !parent.is_dir()) {
             return Err(unwritable(path, "it is not a file in an existing directory").into());
         }
@@ -67,7 +67,7 @@ pub fn print(
     limits::note_count(limited_runs);
     if let Some(path) = &args.each {
         let mut text = Vec::new();
-        write_csv(&cells[0], RUN_COLUMNS, runs, &mut text)?;
+        write_csv(&cells[0], each::ANSWER_COLUMNS, runs, &mut text)?;
         std::fs::write(path, text).map_err(|error| unwritable(path, error))?;
     }
     if args.form.json {
@@ -77,7 +77,8 @@ pub fn print(
         return write_csv(&cells[0], CSV_COLUMNS, rows.iter().map(|row| (row.cell, row.csv())), out);
     }
     let table = table::render(&HEADING, rows.iter().map(|row| row.text(registry)), &[2, 3, 4, 5, 6, 7], Some(0));
-    Ok(write!(out, "{table}\nIn the first run:{}", Answers::new(Vec::from_iter(example)).text())?)
+    let rule = if rows.iter().any(|row| row.stuck + row.waiting > 0) { UNFINISHED_RULE } else { "" };
+    Ok(write!(out, "{table}{rule}\nIn the first run:{}", Answers::new(Vec::from_iter(example)).text())?)
 }
 
 fn unwritable(path: &Path, cause: impl std::fmt::Display) -> Problem {
@@ -164,8 +165,9 @@ impl Counts {
     }
 
     fn row(self, cell: &Cell, question: String) -> Row<'_> {
-        let Self { seconds, no_effect, stuck, waiting } = self;
+        let Self { mut seconds, no_effect, stuck, waiting } = self;
         let (described, answered) = (Described::new(&cell.setup), seconds.len() as u32);
+        seconds.extend((0..stuck + waiting).map(|_| f64::INFINITY));
         Row { cell, described, question, answered, no_effect, stuck, waiting, seconds: Summary::of(seconds) }
     }
 }
@@ -188,9 +190,8 @@ struct Row<'a> {
 impl Row<'_> {
     fn text(&self, registry: &Registry) -> Vec<String> {
         let mut row = vec![self.described.line(registry), self.question.clone(), self.answered.to_string()];
-        let number = |value| table::number(Some(value));
         row.extend(match self.seconds {
-            Some(Summary { p5, p50, p95, .. }) => [number(p50), format!("{}–{}", number(p5), number(p95))],
+            Some(Summary { p5, p50, p95, .. }) => [table::number(Some(p50)), table::range(p5, p95)],
             None => [None; 2].map(table::number),
         });
         row.extend([self.no_effect, self.stuck, self.waiting].map(|count| count.to_string()));
@@ -200,7 +201,8 @@ impl Row<'_> {
     fn csv(&self) -> [String; 8] {
         let [answered, no_effect, stuck, waiting] =
             [self.answered, self.no_effect, self.stuck, self.waiting].map(|count| count.to_string());
-        let times = self.seconds.map(|Summary { p5, p50, p95, .. }| [p5, p50, p95].map(|time| time.to_string()));
+        let text = |time: f64| if time.is_finite() { time.to_string() } else { String::new() };
+        let times = self.seconds.map(|Summary { p5, p50, p95, .. }| [p5, p50, p95].map(text));
         let [p5, p50, p95] = times.unwrap_or_default();
         [self.question.clone(), answered, no_effect, stuck, waiting, p5, p50, p95]
     }

@@ -3,16 +3,18 @@
 use super::args::Sweep;
 use super::output::{diagnostic, note, write_json};
 use super::report::{ByName, Described, counted};
-use super::sweep::{HEADING, all_cores, statistics};
+use super::statistics::{self, CsvRow, HEADING, UNFINISHED_RULE};
+use super::sweep::all_cores;
 use super::what_if::{first_crash, id};
 use super::{Failure, limits, preset, progress, reasons, table};
-use crate::knob::parse_duration;
+use crate::knob::{Problem, parse_duration};
 use crate::lab::grid::Cell;
 use crate::lab::summary::Summary;
-use crate::lab::what_if::{Kind, Measured, Sample, Scope};
+use crate::lab::what_if::{Kind, Measured, OwnWindow, Sample, Scope};
 use crate::registry::{Registry, SetupError};
 use crate::report::Measure;
 use crate::settings::Setup;
+use crate::sim::clock::Clock;
 use crate::time::Duration;
 use clap::Args;
 use serde::Serialize;
@@ -31,9 +33,9 @@ pub struct MeasureArgs {
     #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = parse_measure)]
     #[arg(conflicts_with_all = ["answers", "until", "cap", "each", "shard", "brief"])]
     pub measure: Vec<Measure>,
-    /// With --measure: the period that rates cover [default: as in What if]
-    #[arg(long, value_name = "TIME", requires = "measure", value_parser = parse_length)]
-    window: Option<Duration>,
+    /// With --measure: the period that rates cover, or that one measure covers; repeatable [default: as in What if]
+    #[arg(long, value_name = "[ID=]TIME", requires = "measure", value_parser = parse_window)]
+    window: Vec<(Option<Measure>, Duration)>,
     /// With --measure: how long to wait for an outcome after the last command [default: as in What if, at least 2m]
     #[arg(long, value_name = "TIME", requires = "measure", value_parser = parse_length)]
     horizon: Option<Duration>,
@@ -45,6 +47,13 @@ fn parse_measure(text: &str) -> Result<Measure, String> {
         let message = error.to_string().replace('`', "");
         message.rfind("expected one of").map_or(message.as_str(), |start| &message[start..]).to_string()
     })
+}
+
+fn parse_window(text: &str) -> Result<(Option<Measure>, Duration), String> {
+    match text.split_once('=') {
+        Some((measure, length)) => Ok((Some(parse_measure(measure)?), parse_length(length)?)),
+        None => Ok((None, parse_length(text)?)),
+    }
 }
 
 fn parse_length(text: &str) -> Result<Duration, &'static str> {
@@ -65,6 +74,9 @@ struct Report<'a> {
     /// How many runs lack a value, by the measure's position and the cause.
     #[serde(skip)]
     gaps: BTreeMap<(usize, String), usize>,
+    /// For each measure, its median in whole rounds, if it times a spread in synchronous rounds.
+    #[serde(skip)]
+    medians_in_rounds: Vec<Option<f64>>,
 }
 
 /// Measures every cell with every seed, and prints the statistics.
@@ -76,6 +88,7 @@ pub fn print(
     out: &mut impl Write,
 ) -> Result<(), Failure> {
     let scope = scope(registry, cells, &args.measures)?;
+    let round = shared_round(registry, cells)?;
     progress::count((seeds.end - seeds.start) * cells.len() as u64, "runs");
     let mut reports = Vec::new();
     let mut limited_runs = 0;
@@ -86,7 +99,7 @@ pub fn print(
             return Err(Failure::Failed);
         }
         limited_runs += samples.iter().filter(|sample| !sample.limits.is_empty()).count();
-        reports.push(Report::new(cell, &scope, &samples));
+        reports.push(Report::new(cell, &scope, &samples, round));
     }
     limits::note_count(limited_runs);
     if !args.form.json && !args.form.csv {
@@ -112,9 +125,36 @@ fn scope(registry: &Registry, cells: &[Cell], args: &MeasureArgs) -> Result<Scop
         longest.window = longest.window.max(own.window);
         longest.horizon = longest.horizon.max(own.horizon);
     }
-    longest.window = args.window.map_or(longest.window, Duration::micros);
+    for (position, &(measure, length)) in args.window.iter().enumerate() {
+        let refusal = |message: &str| Err(Problem::new("window", message).into());
+        match measure {
+            _ if args.window[..position].iter().any(|(earlier, _)| *earlier == measure) => {
+                return refusal("This window is set twice.");
+            }
+            None => longest.window = length.micros(),
+            Some(measure) if args.measure.contains(&measure) => {
+                longest.own_windows.push(OwnWindow::new(measure, length))
+            }
+            Some(measure) => return refusal(&format!("Add “{}” to --measure, or leave out its window.", id(measure))),
+        }
+    }
     longest.horizon = args.horizon.map_or(longest.horizon, Duration::micros);
     Ok(longest)
+}
+
+/// Returns the length of a round, if all cells have the same synchronous rounds.
+fn shared_round(registry: &Registry, cells: &[Cell]) -> Result<Option<Duration>, SetupError> {
+    let mut rounds = Vec::new();
+    for cell in cells {
+        rounds.push(Clock::new(&registry.model(&cell.setup)?.settings).period());
+    }
+    Ok(rounds[0].filter(|_| rounds.iter().all(|round| *round == rounds[0])))
+}
+
+/// Returns the median of some times in whole rounds. Each time counts as the round in which it ends.
+fn median_in_rounds(seconds: &[f64], round: Duration) -> Option<f64> {
+    let rounds = seconds.iter().map(|time| ((time * 1e6).round() / round.micros() as f64).ceil());
+    Summary::of(rounds.collect()).map(|summary| summary.p50.ceil())
 }
 
 /// Runs one setup on several threads, and returns its samples in the order of their seeds.
@@ -146,21 +186,25 @@ fn samples(
 }
 
 impl<'a> Report<'a> {
-    fn new(cell: &'a Cell, scope: &'a Scope, samples: &[Sample]) -> Self {
+    fn new(cell: &'a Cell, scope: &'a Scope, samples: &[Sample], round: Option<Duration>) -> Self {
+        let mut medians_in_rounds = Vec::new();
         let mut measures = Vec::new();
         let mut gaps = BTreeMap::new();
         for (position, measure) in scope.measures.iter().enumerate() {
             let results = || samples.iter().map(|sample| sample.results[position]);
-            measures.push((*measure, Summary::of(results().filter_map(|result| result.value).collect())));
+            let values: Vec<_> = results().filter_map(|result| result.rank()).collect();
+            let is_spread_time = matches!(measure, Measure::SpreadTime | Measure::LastDelivery);
+            medians_in_rounds.push(round.filter(|_| is_spread_time).and_then(|round| median_in_rounds(&values, round)));
+            measures.push((*measure, Summary::of(values)));
             for result in results().filter(|result| result.value.is_none()) {
                 *gaps.entry((position, cause(result, scope))).or_default() += 1;
             }
         }
         let described = Described::new(&cell.setup);
-        Self { described, runs: samples.len(), scope, measures: ByName(measures), cell, gaps }
+        Self { described, runs: samples.len(), scope, measures: ByName(measures), cell, gaps, medians_in_rounds }
     }
 
-    /// Returns a sentence for each group of runs that the statistics leave out.
+    /// Returns a sentence for each group of runs without a value.
     fn remarks(&self) -> impl Iterator<Item = String> {
         self.gaps.iter().map(|((position, cause), runs)| {
             format!("{}: {runs} of {} {cause}", id(self.scope.measures[*position]), counted(self.runs, "run"))
@@ -173,15 +217,17 @@ impl<'a> Report<'a> {
                 0 => id(measure),
                 1 => id(measure.unit()).replace('-', " "),
                 2 => summary.map_or(0, |summary| summary.count).to_string(),
-                _ => table::number(statistics(summary.as_ref())[column - 3]),
+                _ => table::number(statistics::figures(summary.as_ref())[column - 3]),
             })
         });
+        let has_unfinished = self.measures.0.iter().any(|(_, summary)| summary.is_some_and(|all| all.unfinished > 0));
         format!(
-            "{}, {}\n\n{}{}",
+            "{}, {}\n\n{}{}{}",
             self.described.line(registry),
             counted(self.runs, "run"),
             table::columns(HEADING.map(String::from), rows, &[2, 3, 4, 5, 6, 7, 8, 9]),
-            self.remarks().map(|remark| remark + "\n").collect::<String>()
+            self.remarks().map(|remark| remark + "\n").collect::<String>(),
+            if has_unfinished { UNFINISHED_RULE } else { "" }
         )
     }
 }
@@ -203,14 +249,14 @@ fn cause(result: Measured, scope: &Scope) -> String {
 fn write_csv(reports: &[Report<'_>], out: &mut impl Write) -> Result<(), Failure> {
     let mut rows = csv::Writer::from_writer(out);
     let names = setting_columns(reports[0].cell).map(|(name, _)| name.as_str());
-    let heading = ["protocol", "nodes"].into_iter().chain(names).chain(["metric"]);
-    rows.write_record(heading.chain(HEADING[2..].iter().copied()))?;
-    for Report { cell, measures, .. } in reports {
-        for (measure, summary) in &measures.0 {
+    let heading = ["protocol", "nodes"].into_iter().chain(names).map(String::from);
+    rows.write_record(heading.chain(statistics::csv_heading()))?;
+    for &Report { cell, ref measures, runs, ref medians_in_rounds, .. } in reports {
+        for ((measure, summary), &median_rounds) in measures.0.iter().zip(medians_in_rounds) {
             let mut row = vec![cell.setup.protocol.clone(), cell.setup.nodes.clone()];
             row.extend(setting_columns(cell).map(|(_, value)| value.clone()));
-            row.extend([id(measure), summary.map_or(0, |summary| summary.count).to_string()]);
-            row.extend(statistics(summary.as_ref()).map(|value| value.map(as_in_javascript).unwrap_or_default()));
+            let (name, unit) = (&id(measure), &id(measure.unit()));
+            row.extend(CsvRow { name, summary: summary.as_ref(), runs, unit, median_rounds }.cells(as_in_javascript));
             rows.write_record(row)?;
         }
     }

@@ -47,9 +47,19 @@ pub fn render(
     table.trim_fmt() + "\n"
 }
 
-/// Formats a number to about four significant digits, without ever dropping digits before the decimal point.
+/// Formats a range of two percentiles, either of which may fall among unfinished runs.
+pub fn range(low: f64, high: f64) -> String {
+    match (low.is_finite(), high.is_finite()) {
+        (true, true) => format!("{}–{}", number(Some(low)), number(Some(high))),
+        (true, false) => format!("from {}", number(Some(low))),
+        (false, _) => number(None),
+    }
+}
+
+/// Formats a number to about four significant digits, without ever dropping digits before the decimal point. A
+/// statistic that depends on an unfinished run is infinite, and is shown as empty.
 pub fn number(value: Option<f64>) -> String {
-    match value {
+    match value.filter(|value| value.is_finite()) {
         None => "–".to_string(),
         Some(value) if value.fract() == 0.0 => format!("{value:.0}"),
         Some(value) => {

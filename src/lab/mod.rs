@@ -13,6 +13,8 @@ pub mod grid;
 pub mod metrics;
 pub mod summary;
 mod trials;
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
+pub(crate) mod unfinished;
 pub mod what_if;
 
 pub(crate) use detection_time::DetectionTime;

@@ -2,15 +2,20 @@
 
 use serde::Serialize;
 
-/// Statistics of the runs in which a metric had a value.
+/// Statistics of the runs to which a metric applies.
+///
+/// A run that did not finish counts as the slowest. A statistic that depends on such a run is infinite, and JSON has
+/// `null` for it.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Summary {
     /// How many runs had a value.
     pub count: usize,
+    /// How many runs had no value because their outcome was due and did not come.
+    pub unfinished: usize,
     /// The arithmetic mean.
     pub mean: f64,
-    /// The sample standard deviation (divisor n − 1), or `None` for a single run.
+    /// The sample standard deviation (divisor n − 1), or `None` for a single run, or if any run is unfinished.
     pub sd: Option<f64>,
     /// The 5th percentile. Percentiles interpolate linearly between the two nearest values (Hyndman and Fan 1996, type
     /// 7).
@@ -26,27 +31,32 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// Summarizes `values`, ignoring NaN. Returns `None` if no values remain.
+    /// Summarizes `values`, ignoring NaN. Infinity stands for an unfinished run. Returns `None` if no values remain.
     ///
     /// The values are summed in ascending order, so that the result does not depend on the order in which runs
     /// finished.
     pub fn of(mut values: Vec<f64>) -> Option<Self> {
         values.retain(|value| !value.is_nan());
         values.sort_by(f64::total_cmp);
-        let count = values.len();
         let (min, max) = (*values.first()?, *values.last()?);
-        let mean = (values.iter().sum::<f64>() / count as f64).clamp(min, max);
+        let count = values.partition_point(|value| *value < f64::INFINITY);
+        let unfinished = values.len() - count;
+        let mean = (values.iter().sum::<f64>() / values.len() as f64).clamp(min, max);
         let squares: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
-        let sd = (count > 1).then(|| (squares / (count - 1) as f64).sqrt());
+        let sd = (count > 1 && unfinished == 0).then(|| (squares / (count - 1) as f64).sqrt());
         let [p5, p50, p95] = [0.05, 0.5, 0.95].map(|share| quantile(&values, share));
-        Some(Self { count, mean, sd, p5, p50, p95, min, max })
+        Some(Self { count, unfinished, mean, sd, p5, p50, p95, min, max })
     }
 }
 
 fn quantile(sorted: &[f64], share: f64) -> f64 {
     let place = share * (sorted.len() - 1) as f64;
     let below = sorted[place as usize];
-    let above = sorted[(place as usize + 1).min(sorted.len() - 1)];
+    // Interpolating would give NaN next to an unfinished run.
+    if place.fract() == 0.0 || below.is_infinite() {
+        return below;
+    }
+    let above = sorted[place as usize + 1];
     below + (above - below) * place.fract()
 }
 
@@ -61,6 +71,17 @@ mod tests {
         assert_eq!((summary.count, summary.mean, summary.min, summary.max), (8, 5.0, 2.0, 9.0));
         assert!((summary.sd.unwrap() - 2.138_089_935).abs() < 1e-9);
         assert!((summary.p5 - 2.7).abs() < 1e-12 && summary.p50 == 4.5 && (summary.p95 - 8.3).abs() < 1e-12);
+    }
+
+    #[test]
+    fn an_unfinished_run_counts_as_the_slowest() {
+        const NEVER: f64 = f64::INFINITY;
+        let summary = Summary::of(vec![NEVER, 3.0, 1.0, NEVER, 2.0]).unwrap();
+        assert_eq!((summary.count, summary.unfinished, summary.min, summary.p50), (3, 2, 1.0, 3.0));
+        assert_eq!((summary.mean, summary.sd, summary.p95, summary.max), (NEVER, None, NEVER, NEVER));
+        assert_eq!(Summary::of(vec![1.0, NEVER]).unwrap().p50, NEVER);
+        let none = Summary::of(vec![NEVER; 2]).unwrap();
+        assert_eq!((none.count, none.unfinished, none.min, none.p5), (0, 2, NEVER, NEVER));
     }
 
     #[test]

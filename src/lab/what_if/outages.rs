@@ -85,6 +85,18 @@ pub fn outage(span: Span, model: &Model) -> Meter {
     })
 }
 
+/// Returns whether clients lack service right after the commands at `at`, in the run with this seed.
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
+pub fn lacks_service_at(model: &Model, seed: u32, at: crate::time::Instant) -> bool {
+    let mut impacts = model.trade_offs.iter().flat_map(|trade_off| trade_off.impacts);
+    if !impacts.any(|impact| impact.measure == crate::report::Measure::OutageTime) {
+        return false;
+    }
+    let Ok(mut run) = model.start_with(seed, model.commands.clone()) else { return false };
+    run.advance(at, u64::MAX);
+    facts::service(&*run, &largest_group(&*run)).is_some_and(|service| service != Service::Up)
+}
+
 pub fn standby_nodes(run: &dyn Trial) -> Measured {
     match run.has_shards() {
         true => Measured::value(run.nodes().filter(|node| !facts::is_master(run, *node)).count() as f64),

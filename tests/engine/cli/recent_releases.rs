@@ -103,7 +103,13 @@ fn json_output_keeps_its_fields() {
             let command = command.trim_start_matches("gossip-lab ");
             // The graded program fails its test, so that the report says what is missing.
             let (current, _) = lab.exits(i32::from(command.starts_with("grade")), &format!("{command} --json"));
-            let missing = missing_fields(&fixture(release.commit, file), &current);
+            let mut missing = missing_fields(&fixture(release.commit, file), &current);
+            // Fanout has no experiment to suggest, so another change must show that a suggestion keeps its fields.
+            if file == "what-if-overlap.json" {
+                let suggesting = lab.text("what-if swim --at '3s kill 4' --change suspicion=false --runs 2 --json");
+                let missing_there = missing_fields(&fixture(release.commit, file), &suggesting);
+                missing.retain(|field| !field.starts_with(".suggestion.") || missing_there.contains(field));
+            }
             assert!(missing.is_empty(), "{file}: {missing:?}");
         }
     }
@@ -118,7 +124,12 @@ fn sweeps_of_measures_print_the_csv_that_the_lab_and_the_command_line_saved() {
         assert_eq!(csv_commands.len(), count);
         for (command, file) in csv_commands {
             let command = command.trim_start_matches("gossip-lab ");
-            assert_eq!(lab.text(&format!("{command} --csv")), fixture(release.commit, file), "{file}");
+            let (current, saved) = (lab.text(&format!("{command} --csv")), fixture(release.commit, file));
+            assert_eq!(current.lines().count(), saved.lines().count(), "{file}");
+            // Later columns follow the released ones.
+            for (row, released) in current.lines().zip(saved.lines()) {
+                assert!(row.starts_with(&format!("{released},")), "{file}: {row}");
+            }
         }
     }
 }

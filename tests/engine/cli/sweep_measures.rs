@@ -40,9 +40,12 @@ fn the_csv_has_a_column_for_each_changed_setting_and_sizes_vary_slowest() {
     let lab = Lab::new("measure-csv");
     let sweep = "sweep -n 4,6 --topology mesh,ring --set loss=1% --runs 3 --measure spread-time --csv";
     let (csv, notes) = lab.exits(0, sweep);
-    let expected = "protocol,nodes,topology,loss,metric,count,mean,sd,p5,p50,p95,min,max\n\
-                    rumor,4,mesh,1%,spread-time,0,,,,,,,\nrumor,4,ring,1%,spread-time,0,,,,,,,\n\
-                    rumor,6,mesh,1%,spread-time,0,,,,,,,\nrumor,6,ring,1%,spread-time,0,,,,,,,\n";
+    let expected = "protocol,nodes,topology,loss,metric,count,mean,sd,p5,p50,p95,min,max,\
+                    runs,unfinished,unit,p50_rounds\n\
+                    rumor,4,mesh,1%,spread-time,0,,,,,,,,3,0,seconds,\n\
+                    rumor,4,ring,1%,spread-time,0,,,,,,,,3,0,seconds,\n\
+                    rumor,6,mesh,1%,spread-time,0,,,,,,,,3,0,seconds,\n\
+                    rumor,6,ring,1%,spread-time,0,,,,,,,,3,0,seconds,\n";
     assert_eq!(csv, expected);
     assert!(notes.contains("3 of 3 runs had no value. No update was injected."), "{notes}");
     let injected = format!("{sweep} --at '0s inject 1'");
@@ -76,6 +79,8 @@ fn bad_flags_are_refused() {
     }
     lab.refuses("sweep --measure rounds_to_all", "expected one of spread-time, last-delivery");
     lab.refuses("sweep --window 5s", "--measure");
+    lab.refuses("sweep --measure messages --window bytes=5s", "Add “bytes” to --measure");
+    lab.refuses("sweep --measure messages --window 5s --window 6s", "set twice");
     lab.refuses("sweep --measure messages --horizon 0s", "above zero");
     lab.refuses("sweep --measure messages -n 8,2 --at '1s kill 5'", "node 5");
     lab.refuses("sweep --measure messages -n 1..1000 --runs 1000000", "the limit is");
