@@ -255,7 +255,7 @@ pub struct Sweep {
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "C", value_parser = value_parser!(u16).range(1..=1024))]
     pub cores: Option<u16>,
-    /// Writes one CSV row per run. Rows go to FILE.partial until the sweep is complete
+    /// Writes one CSV row per run. Rows go to FILE.partial until the sweep is complete. Replaces only a sweep's file
     #[arg(long, value_name = "FILE")]
     pub each: Option<PathBuf>,
     /// Runs only this shard, such as 3/100, and prints nothing. Combine the shards with `summarize`

@@ -16,12 +16,15 @@ use std::path::Path;
 
 /// The size limit for an input file, which is enough for [`MAX_RUNS`] typical rows.
 const MAX_FILE_BYTES: u64 = 4 << 30;
+/// The size limit for one line. A row holds a scenario of up to 4 MiB, which UTF-16 doubles.
+const MAX_LINE_BYTES: u64 = 10 << 20;
 
 /// Runs `gossip-lab summarize`.
 pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) -> Result<(), Failure> {
     let mut runs = Runs::default();
     for file in &args.files {
-        let text = input::read(file, MAX_FILE_BYTES).map_err(|message| Problem::new("file", message))?;
+        let text =
+            input::read_lines(file, MAX_FILE_BYTES, MAX_LINE_BYTES).map_err(|message| Problem::new("file", message))?;
         runs.add(file, &text, args.partial).map_err(|message| Problem::new(&input::printable(file), message))?;
     }
     let (sweep, _) = runs.first.as_ref().ok_or_else(|| Problem::new("file", "The input contains no runs."))?;
@@ -35,7 +38,10 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
         note(format!("{found} The statistics cover only those."));
     }
     if !runs.missing_metrics.is_empty() {
-        note(format!("Some or all files have no column for {}.", Vec::from_iter(runs.missing_metrics).join(", ")));
+        note(format!(
+            "Some or all files have no column for {}.",
+            Vec::from_iter(runs.missing_metrics.iter().copied()).join(", ")
+        ));
     }
     if runs.has_replaced_model {
         note(
@@ -60,7 +66,8 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
         outcomes.sort_unstable_by_key(|run| run.seed);
         cell.setup.seed = outcomes[0].seed.to_string();
     }
-    sweep::print_statistics(registry, &cells, &outcomes, &crashes, None, &args.form, out)?;
+    let origin = sweep::Origin { until: None, missing_metrics: runs.missing_metrics };
+    sweep::print_statistics(registry, &cells, &outcomes, &crashes, &origin, &args.form, out)?;
     crashes.report(registry, &cells)
 }
 

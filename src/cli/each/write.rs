@@ -2,11 +2,11 @@
 //!
 //! Each run is appended to `FILE.partial` when it ends. `FILE` is replaced, by a rename, only when all have ended.
 
-use super::{AFTER, BEFORE, EARLY_METRICS, ERROR, Outcomes, SeedResult, Sweep};
+use super::{AFTER, ANSWER_COLUMNS, BEFORE, EARLY_METRICS, ERROR, Outcomes, SeedResult, Sweep};
 use crate::cli::console::{Crashes, ProgramError};
 use crate::cli::output::csv_error;
-use crate::cli::progress;
 use crate::cli::report::{delays_in, digest};
+use crate::cli::{input, progress};
 use crate::knob::Problem;
 use crate::lab::grid::Cell;
 use crate::lab::metrics::METRICS;
@@ -15,12 +15,14 @@ use crate::sim::scenario;
 use crate::text::text_cell;
 use csv::Writer;
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
 /// Paths that refer to an open stream, even if it was redirected to a regular file.
 const STREAMS: [&str; 3] = ["/dev/stdout", "/dev/stderr", "/dev/fd"];
+/// How much of a file is read to find a sweep's header.
+const MAX_HEADER_BYTES: u64 = 64 << 10;
 
 pub struct RunsFile<'a> {
     path: &'a Path,
@@ -41,9 +43,7 @@ enum Target {
 impl Target {
     fn open(path: &Path) -> io::Result<Self> {
         let resolved = match File::options().append(true).open(path) {
-            Ok(file) if !path.is_file() || STREAMS.iter().any(|stream| path.starts_with(stream)) => {
-                return Ok(Self::Stream(file));
-            }
+            Ok(file) if !is_regular_file(path) => return Ok(Self::Stream(file)),
             Ok(_) => path.canonicalize()?,
             Err(error) if error.kind() == ErrorKind::NotFound => path.to_path_buf(),
             Err(error) => return Err(error),
@@ -57,6 +57,7 @@ impl<'a> RunsFile<'a> {
     /// Opens the output and writes its header. Call this before the first run, so that an unwritable path is reported
     /// at once.
     pub fn create(path: &'a Path, sweep: Sweep, cells: &'a [Cell], first_seed: u64) -> Result<Self, Problem> {
+        check_replaceable(path)?;
         let target = Target::open(path).map_err(|error| unwritable(path, &error, None))?;
         let has_program = cells.iter().any(|cell| cell.setup.protocol == "program");
         let file = Self { path, target, sweep, cells, first_seed, has_program };
@@ -151,6 +152,29 @@ impl<'a> RunsFile<'a> {
             (run, sweep.runs, sweep.shards, digest(sweep.hash), late),
         ))
     }
+}
+
+/// Refuses an existing file, unless it is empty or starts with a header that `--each` writes.
+pub fn check_replaceable(path: &Path) -> Result<(), Problem> {
+    if !is_regular_file(path) {
+        return Ok(());
+    }
+    let mut header = Vec::new();
+    File::open(path)
+        .and_then(|file| BufReader::new(file.take(MAX_HEADER_BYTES)).read_until(b'\n', &mut header))
+        .map_err(|error| unwritable(path, &error, None))?;
+    let header = String::from_utf8_lossy(&header);
+    let names: Vec<_> = header.trim_end().split(',').collect();
+    let has_runs = names.windows(AFTER.len()).any(|columns| columns == AFTER);
+    if header.is_empty() || names.starts_with(&BEFORE[0]) && (has_runs || names.ends_with(&ANSWER_COLUMNS)) {
+        return Ok(());
+    }
+    let name = input::printable(path);
+    Err(Problem::new("each", format!("{name} exists, and was not written by --each. Choose another file name.")))
+}
+
+fn is_regular_file(path: &Path) -> bool {
+    path.is_file() && !STREAMS.iter().any(|stream| path.starts_with(stream))
 }
 
 fn knobs(cell: &Cell) -> impl Iterator<Item = &(String, String)> {

@@ -1,6 +1,8 @@
 //! An interrupted `sweep --each` keeps both the previous output file and the finished runs.
 
 use super::Lab;
+use std::io::Write;
+use std::process::Stdio;
 use std::time::Duration;
 use std::{fs, thread};
 
@@ -34,14 +36,35 @@ fn a_partial_summary_skips_an_incomplete_last_row() {
 }
 
 #[test]
-#[ignore = "slow"]
-fn a_sweep_does_not_overwrite_its_input() {
+fn a_sweep_replaces_no_file_but_that_of_a_sweep() {
     let lab = Lab::new("own-input");
-    for (flag, file) in [("--scenario", "mail.gossip"), ("--program", "my_node.py")] {
-        let old = lab.read(file);
-        lab.refuses(&format!("sweep {flag} {file} --each ./{file}"), "is an input");
-        assert_eq!(lab.read(file), old);
+    lab.write("summary.csv", lab.text("sweep --runs 1 --csv"));
+    for flags in ["", "--answers", "--scenario mail.gossip"] {
+        for file in ["mail.gossip", "my_node.py", "summary.csv"] {
+            let old = lab.read(file);
+            lab.refuses(&format!("sweep --runs 1 {flags} --each ./{file}"), "was not written by --each");
+            assert_eq!(lab.read(file), old);
+        }
     }
+    lab.write("empty.csv", "");
+    for (flags, file) in [("", "empty.csv"), ("--answers", "sweep.csv"), ("", "sweep.csv")] {
+        lab.text(&format!("sweep --runs 3 {flags} --each {file}"));
+        assert_eq!(lab.read(file).lines().count(), 4);
+    }
+}
+
+#[test]
+fn an_overlong_line_is_refused_before_the_rest_is_read() {
+    let lab = Lab::new("long-line");
+    let mut command = lab.command("summarize -");
+    let mut child = command.stdin(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let (mut input, megabyte) = (child.stdin.take().unwrap(), vec![b','; 1 << 20]);
+    let accepted = (0..80).take_while(|_| input.write_all(&megabyte).is_ok()).count();
+    drop(input);
+    let output = child.wait_with_output().unwrap();
+    let error = String::from_utf8(output.stderr).unwrap();
+    assert!(accepted < 20 && error.contains("a line has more than"), "{accepted} MiB: {error}");
+    assert_eq!(output.status.code(), Some(2));
 }
 
 #[cfg(unix)]
