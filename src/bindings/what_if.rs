@@ -2,7 +2,7 @@
 
 use super::{from_js, instant, registry, to_js, too_many_nodes};
 use crate::knob::Problem;
-use crate::lab::what_if::{self, Measured, Scope};
+use crate::lab::what_if::{self, Finding, Measured, Scope};
 use crate::registry::SetupError;
 use crate::report::{Action, Measure};
 use crate::settings::Setup;
@@ -114,6 +114,14 @@ pub fn measure(setup: JsValue, scope: JsValue, first: u32, count: u32) -> Result
 pub fn compare(before: JsValue, after: JsValue) -> Result<JsValue, JsValue> {
     let (before, after): (Vec<Measured>, Vec<Measured>) = (read("results", before)?, read("results", after)?);
     Ok(to_js(&what_if::compare(&before, &after)))
+}
+
+/// Compares all measures of a change, and returns a `Comparison` for each that also says whether it is a gain or a
+/// cost. `findings` is a list of `{ asked, before, after }`.
+#[wasm_bindgen]
+pub fn judge(findings: JsValue) -> Result<JsValue, JsValue> {
+    let findings: Vec<Finding> = read("findings", findings)?;
+    Ok(to_js(&what_if::judge(&findings)))
 }
 
 /// Returns the names of the protocols that accept the setup's commands and have something to measure under them.

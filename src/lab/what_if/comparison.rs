@@ -1,7 +1,8 @@
 //! The paired test that decides whether a measure has changed.
 
 use super::{Kind, Measured};
-use crate::report::Reason;
+use crate::lab::summary::Summary;
+use crate::report::{Measure, Reason, Role};
 use serde::Serialize;
 
 /// The minimum number of pairs for a verdict other than `Unknown`.
@@ -49,6 +50,10 @@ pub struct Comparison {
     pub means: [f64; 2],
     /// Whether the two sets are far apart, and the verdict is `Same` only because the runs vary too much.
     pub is_unclear: bool,
+    /// Whether the change is a gain or a cost in this measure, if it is either.
+    pub effect: Option<Role>,
+    /// The measure whose change explains this verdict, which must then not be claimed. Only `judge` sets this.
+    pub follows_from: Option<Measure>,
 }
 
 /// The statistic on which a verdict rests.
@@ -87,11 +92,11 @@ pub enum Verdict {
 /// Wilcoxon's signed-rank test is significant, and the medians or the means differ enough in the same direction. An
 /// outcome that did not occur counts as larger than every value, and equal to other such outcomes.
 pub fn compare(before: &[Measured], after: &[Measured]) -> Comparison {
-    let pairs: Vec<_> = before.iter().zip(after).filter_map(|(a, b)| Some([size(a)?, size(b)?])).collect();
+    let pairs: Vec<_> = before.iter().zip(after).filter_map(|(a, b)| Some([a.rank()?, b.rank()?])).collect();
     let common = if before.is_empty() || after.is_empty() { usize::MAX } else { before.len().min(after.len()) };
     let sides = [before, after].map(|results| &results[..common.min(results.len())]);
     let [before, after] = sides.map(median);
-    let medians = [before, after].map(|median| size(&median).unwrap_or(0.0));
+    let medians = [before, after].map(|median| median.rank().unwrap_or(0.0));
     let finished = [0, 1].map(|side| Vec::from_iter(pairs.iter().map(|pair| pair[side]).filter(|x| x.is_finite())));
     let unfinished = finished.each_ref().map(|values| pairs.len() - values.len());
     let means = finished.each_ref().map(|values| values.iter().fold(0.0, |a, b| a + b) / values.len().max(1) as f64);
@@ -129,6 +134,13 @@ pub fn compare(before: &[Measured], after: &[Measured]) -> Comparison {
         unfinished,
         means,
         is_unclear: verdict == Verdict::Same && is_far,
+        // Less is better in every measure.
+        effect: match verdict {
+            Verdict::Less => Some(Role::Gain),
+            Verdict::More => Some(Role::Cost),
+            Verdict::Same | Verdict::Unknown => None,
+        },
+        follows_from: None,
     }
 }
 
@@ -178,24 +190,16 @@ fn common_reason(sides: [&[Measured]; 2]) -> Option<Reason> {
     is_common.then_some(last)
 }
 
-fn size(result: &Measured) -> Option<f64> {
-    match result.kind {
-        Kind::Value => result.value.filter(|value| value.is_finite()),
-        Kind::NotWithin | Kind::Never => Some(f64::INFINITY),
-        Kind::None => None,
-    }
-}
-
 /// Returns the median of the runs that had something to measure. If it falls between a finished and an unfinished run,
 /// it is the unfinished one.
 fn median(results: &[Measured]) -> Measured {
-    let mut sorted: Vec<_> = results.iter().filter_map(|result| Some((size(result)?, *result))).collect();
+    let mut sorted: Vec<_> = results.iter().filter_map(|result| Some((result.rank()?, *result))).collect();
     sorted.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.kind.cmp(&b.1.kind)));
-    let Some((high, upper)) = sorted.get(sorted.len() / 2).copied() else {
+    let Some((_, upper)) = sorted.get(sorted.len() / 2).copied() else {
         return results.first().copied().unwrap_or(Measured { kind: Kind::None, ..Measured::NOT_WITHIN });
     };
-    let low = sorted[(sorted.len() - 1) / 2].0;
-    Measured { value: upper.value.map(|_| (low + high) / 2.0), ..upper }
+    let summary = Summary::of(sorted.iter().map(|(rank, _)| *rank).collect());
+    Measured { value: upper.value.and(summary.map(|summary| summary.p50)), ..upper }
 }
 
 /// Returns the two-sided p-value of nonzero differences, and whether the positive ones have the larger rank sum.

@@ -115,15 +115,7 @@ pub struct Plan {
 
 /// Returns the experiment for a change, unless the runs already are that experiment.
 pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
-    plan_for(declaration(before, after, setting), before, after, setting)
-}
-
-/// Like [`plan`], but changes the cluster's size only if the experiment needs that.
-pub fn own_plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
-    plan_for(TradeOff { suggested_nodes: 0, ..declaration(before, after, setting) }, before, after, setting)
-}
-
-fn plan_for(trade_off: TradeOff, before: &Model, after: &Model, setting: &str) -> Option<Plan> {
+    let trade_off = declaration(before, after, setting);
     let (models, measures) = ([before, after], measures(before, after, setting));
     let action = measures.iter().find_map(|asked| asked.id.action())?;
     let is_required = !has_done(after, action);
@@ -169,7 +161,7 @@ fn plan_for(trade_off: TradeOff, before: &Model, after: &Model, setting: &str) -
         }
         _ if keeps_commands => current,
         _ if is_required => current.max(for_crash),
-        _ => current.max(for_crash).max(trade_off.needed_nodes).max(trade_off.suggested_nodes),
+        _ => current.max(for_crash).max(trade_off.needed_nodes),
     };
     let victims = if schedule == Schedule::CrashSeries { (nodes / 3).min(MAX_VICTIMS) } else { victims.min(nodes) };
     let mut others = if adds_fault { trade_off.other_settings.to_vec() } else { Vec::new() };
@@ -303,7 +295,7 @@ fn shown_measure(trade_off: &TradeOff, measures: &[Asked], models: [&Model; 2]) 
     let reads_are_fresh = models.iter().all(|model| why_fresh(model) == Some(Reason::QuorumsOverlap))
         || is_brief && measures.iter().any(|asked| asked.reason == Some(Reason::AlreadyOverlap));
     let mistakes = measures.iter().find(|asked| asked.id.counts_mistakes() && !asked.is_extra);
-    let is_about_size = trade_off.suggested_nodes > 0 || trade_off.needed_nodes > 0;
+    let is_about_size = trade_off.needed_nodes > 0;
     let cost = measures.iter().find(|asked| is_about_size && asked.role == Role::Cost);
     let declared = trade_off.impacts.iter().map(|impact| impact.measure);
     let mut movable = declared.filter(|id| measures.iter().any(|asked| asked.id == *id));

@@ -1,7 +1,7 @@
 //! Chooses what to measure for a change of one setting, from the protocol's declarations and the run's commands.
 
 use super::model::{Model, cuts_off};
-use super::{Offer, Scope, plan};
+use super::{Offer, OwnWindow, Scope, plan};
 use crate::knob::{Latency, Value};
 use crate::report::{Action, Cap, Impact, Measure, Reason, Role, TradeOff, Trend, Unit};
 use crate::sim::command::link_commands::leaves_links_blocked;
@@ -68,7 +68,7 @@ pub struct Asked {
     pub is_harm: bool,
     /// Whether the measure is a harm that the protocol declares only for other settings. It matters only if it changes.
     pub is_extra: bool,
-    /// Whether the page leaves the measure out, because it would mislead about this change.
+    /// Whether an answer leaves the measure out, because it would mislead about this change.
     pub is_hidden: bool,
 }
 
@@ -86,9 +86,13 @@ pub enum Direction {
 /// Returns what to measure for a change of `setting` from the scenario `before` to the scenario `after`.
 pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
     let measures = measures(before, after, setting);
-    // A longer window for an extra harm would change the rates.
+    // An extra harm may need a longer or an earlier window, which must not change the other rates.
+    let extras = measures.iter().filter(|asked| asked.is_extra);
+    let own_window =
+        |asked: &Asked| OwnWindow { measure: asked.id, window: scope(vec![asked.id], [before, after]).window };
+    let own_windows = extras.map(own_window).collect();
     let declared = measures.iter().filter(|asked| !asked.is_extra).map(|asked| asked.id).collect();
-    let scope = Scope { measures: ids(&measures), ..scope(declared, [before, after]) };
+    let scope = Scope { measures: ids(&measures), own_windows, ..scope(declared, [before, after]) };
     let (offer, suggestion) = match plan(before, after, setting) {
         Some(plan) if plan.is_required => (Some(plan.offer), None),
         plan => (None, plan.map(|plan| plan.offer)),
@@ -186,15 +190,11 @@ fn add_harms(measures: &mut Vec<Asked>, models: [&Model; 2]) {
     let mistakes = if models.into_iter().all(keeps_nodes_dead) { Measure::BelievedDead } else { Measure::FalseAlarms };
     for harm in [Measure::FailedRequests, Measure::StaleReads, Measure::OutageTime, mistakes] {
         let is_alike = |id: Measure| id == harm || id.counts_mistakes() && harm.counts_mistakes();
-        let asked_ids = ids(measures);
         let applies = |model: &Model| {
             let mut declared = model.trade_offs.iter().flat_map(|trade_off| trade_off.impacts);
-            // All rates share one window, which must start where it would without the harm.
-            let keeps_window =
-                model.window_start(&asked_ids) == model.window_start(&[&asked_ids[..], &[harm]].concat());
-            declared.any(|impact| is_alike(impact.measure)) && can_cause(model, action, harm) && keeps_window
+            declared.any(|impact| is_alike(impact.measure)) && can_cause(model, action, harm)
         };
-        if !asked_ids.iter().copied().any(is_alike) && models.into_iter().all(applies) {
+        if !measures.iter().any(|asked| is_alike(asked.id)) && models.into_iter().all(applies) {
             measures.push(Asked { is_extra: true, ..asked(harm, Role::Cost) });
         }
     }

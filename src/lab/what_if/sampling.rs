@@ -1,7 +1,7 @@
 //! Takes all measures of a scope from one run.
 
 use super::comparison::MIN_PAIRS;
-use super::meters::{self, Meter, Next, Span};
+use super::meters::{self, Counters, Meter, Next, Span};
 use super::model::{Model, Trial};
 use super::{MAX_PAIRS, Measured, Sample, Scope};
 use crate::knob::Problem;
@@ -40,6 +40,8 @@ struct Pending {
     /// The latest time at which to call the measuring callback again.
     due: Instant,
     watches_events: bool,
+    /// The run's counters just before the measure's window, or `None` until the run has come that far.
+    before: Option<Counters>,
     /// Whether the measurement has a result, which it updates only while an update's spread is still being measured.
     is_provisional: bool,
 }
@@ -50,12 +52,6 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
     let (mut results, mut pending) = set_up(model, scope)?;
     if let Some(load) = pending.iter().find(|one| scope.measures[one.position] == Measure::BusiestNode) {
         run.run.count_peak_load(load.from);
-    }
-    let start = pending.iter().map(|one| one.from).min().unwrap_or_default();
-    // Traffic that the command at `start` causes counts too, so the counters are read just before it.
-    let mut before = meters::Counters::default();
-    if start > Instant::ZERO && run.advance(start - Duration::from_micros(1)) {
-        before = meters::Counters::of(run.run.tally());
     }
     let mut messages = 0;
     // Waiting for the total must change neither the window of a rate nor the number of seeds, which follows the events.
@@ -74,6 +70,10 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
             if !(one.watches_events || is_due && one.due <= now) {
                 return true;
             }
+            let Some(before) = one.before else {
+                (one.before, one.due) = (Some(Counters::of(trial.tally())), one.from);
+                return true;
+            };
             let next = (one.meter)(trial, &before);
             match next {
                 Next::At(at) => (one.due, one.watches_events) = (at, false),
@@ -113,7 +113,13 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
         _ => Err(Problem::new(name, format!("The {name} must be more than zero and at most 100 years."))),
     };
     let (window, horizon) = (length("window", scope.window)?, length("horizon", scope.horizon)?);
-    let (last_command, window_start) = (model.commanded().1, model.window_start(&scope.measures));
+    let last_command = model.commanded().1;
+    let shared: Vec<_> = scope.measures.iter().copied().filter(|one| scope.own_window(*one).is_none()).collect();
+    let start_among = |measure: Measure, measures: &[Measure]| match measure.action() {
+        Some(_) => model.measured_from(measure),
+        None => Some(model.window_start(measures)),
+    };
+    let shared_start = shared.iter().filter_map(|measure| start_among(*measure, &shared)).min().unwrap_or_default();
     let (mut results, mut pending) = (Vec::new(), Vec::new());
     for (position, measure) in scope.measures.iter().enumerate() {
         results.push(Measured::none(match measure.action() {
@@ -121,11 +127,20 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
             Some(Action::Requests) => Reason::NoRequests,
             _ => Reason::NoUpdate,
         }));
-        if let Some(from) = measure.action().map_or(Some(window_start), |_| model.measured_from(*measure)) {
-            let meter =
-                meters::new(*measure, Span { from, window, last_command, deadline: last_command + horizon }, model);
-            pending.push(Pending { position, meter, from, due: from, watches_events: false, is_provisional: false });
-        }
+        let own_window = scope.own_window(*measure);
+        let alone = [*measure];
+        let Some(from) = start_among(*measure, if own_window.is_some() { &alone } else { &shared }) else { continue };
+        let (start, window) = match own_window {
+            Some(micros) => (from, length("window", micros)?),
+            None => (shared_start, window),
+        };
+        let meter = meters::new(*measure, Span { from, window, last_command, deadline: last_command + horizon }, model);
+        // Traffic that the command at `start` causes counts too, so the counters are read just before it.
+        let (before, due) = match start {
+            Instant::ZERO => (Some(Counters::default()), from),
+            _ => (None, start - Duration::from_micros(1)),
+        };
+        pending.push(Pending { position, meter, from, due, watches_events: false, before, is_provisional: false });
     }
     Ok((results, pending))
 }

@@ -1,0 +1,109 @@
+//! Decides which differences are gains and costs. A verdict is neither if it only follows from another measure's, as
+//! when a rumor ends sooner because it dies out.
+
+use super::{Asked, Comparison, Measured, Verdict, compare};
+use crate::report::{Measure, Role};
+use serde::Deserialize;
+
+/// One measure of a change, with its results for the same seeds on both sides.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+pub struct Finding {
+    asked: Subject,
+    before: Vec<Measured>,
+    after: Vec<Measured>,
+}
+
+/// The fields of an [`Asked`] that matter here.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize)]
+struct Subject {
+    id: Measure,
+    role: Role,
+    is_extra: bool,
+    is_largest_group: bool,
+}
+
+impl Finding {
+    /// Creates a finding from results that are paired by position.
+    pub fn new(asked: &Asked, before: Vec<Measured>, after: Vec<Measured>) -> Self {
+        let Asked { id, role, is_extra, is_largest_group, .. } = *asked;
+        Self { asked: Subject { id, role, is_extra, is_largest_group }, before, after }
+    }
+}
+
+/// A finding with the verdict of its own test.
+type Tested<'a> = (&'a Finding, Verdict);
+
+/// Compares all measures of a change, and returns a comparison for each.
+pub fn judge(findings: &[Finding]) -> Vec<Comparison> {
+    let mut comparisons: Vec<_> = findings.iter().map(|finding| compare(&finding.before, &finding.after)).collect();
+    let tested: Vec<_> = findings.iter().zip(comparisons.iter().map(|comparison| comparison.verdict)).collect();
+    for (comparison, one) in comparisons.iter_mut().zip(&tested) {
+        comparison.follows_from = cause(*one, &tested);
+        // The load per node is there to show that it can stay flat, and a slight rise is no cost.
+        if comparison.follows_from.is_some() || one.0.asked.id == Measure::MessagesPerNode {
+            comparison.effect = None;
+        }
+    }
+    comparisons
+}
+
+/// Returns the measure from which a finding's verdict follows, if there is one.
+fn cause((finding, verdict): Tested<'_>, all: &[Tested<'_>]) -> Option<Measure> {
+    let with_id = |id| all.iter().copied().find(|(other, _)| other.asked.id == id);
+    let if_worse = |id| with_id(id).filter(|(_, verdict)| *verdict == Verdict::More).map(|_| id);
+    let asked = finding.asked;
+    match asked.id {
+        Measure::LastDelivery => {
+            rests_on_dead_spreads((finding, verdict), with_id(Measure::Missed)?).then_some(Measure::Missed)
+        }
+        // Only successful requests are timed. So if the failures change, the time counts only if it moves the same way.
+        Measure::RequestLatency | Measure::OutOfDateTime => {
+            let (_, failures) = with_id(Measure::FailedRequests)?;
+            (has_changed(failures) && verdict != failures).then_some(Measure::FailedRequests)
+        }
+        _ if verdict != Verdict::Less => None,
+        // A read that fails cannot be stale. That is a gain only for a setting that trades one for the other.
+        Measure::StaleReads if asked.is_extra => if_worse(Measure::FailedRequests),
+        // Detection is a cost for settings that do not aim at it, such as loss. A bad network speeds it up only by
+        // having live nodes declared dead.
+        Measure::DetectionTime if asked.role == Role::Cost => {
+            if_worse(Measure::BelievedDead).or(if_worse(Measure::FalseAlarms))
+        }
+        // Nodes that are cut off count as alive only until they are noticed.
+        Measure::BelievedDead => {
+            let detection = with_id(Measure::DetectionTime)?.0.asked;
+            if_worse(Measure::DetectionTime).filter(|_| detection.role == Role::Cost && detection.is_largest_group)
+        }
+        _ => None,
+    }
+}
+
+fn has_changed(verdict: Verdict) -> bool {
+    matches!(verdict, Verdict::More | Verdict::Less)
+}
+
+/// Returns whether the verdict on the last delivery could be due to spreads that died out, which end early.
+fn rests_on_dead_spreads((time, verdict): Tested<'_>, (missed, missed_verdict): Tested<'_>) -> bool {
+    let (before, after) = ((&time.before, &missed.before), (&time.after, &missed.after));
+    let (shorter, longer) = match (verdict, missed_verdict) {
+        (Verdict::Same, _) => {
+            return has_changed(missed_verdict) || mostly_dies_out(&missed.before) || mostly_dies_out(&missed.after);
+        }
+        (Verdict::Less, Verdict::More) => (after, before),
+        (Verdict::More, Verdict::Less) => (before, after),
+        // Dying out explains nothing unless the side with the shorter time misses more nodes.
+        _ => return false,
+    };
+    mostly_dies_out(shorter.1) || mean_of_complete(shorter.0, shorter.1) >= mean_of_complete(longer.0, longer.1)
+}
+
+fn mostly_dies_out(missed: &[Measured]) -> bool {
+    2 * missed.iter().filter(|share| share.value > Some(0.0)).count() > missed.len()
+}
+
+/// Returns the mean time of the spreads that missed no node, or NaN if there are none.
+fn mean_of_complete(times: &[Measured], missed: &[Measured]) -> f64 {
+    let complete = times.iter().zip(missed).filter(|(_, share)| share.value == Some(0.0));
+    let times: Vec<_> = complete.map(|(time, _)| time.value.unwrap_or(f64::INFINITY)).collect();
+    times.iter().sum::<f64>() / times.len() as f64
+}
