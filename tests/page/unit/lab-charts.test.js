@@ -3,7 +3,6 @@ import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
-import { CONDITIONS } from '../../../www/tools/lab/relevance.js';
 import { experimentOf } from '../../../www/tools/lab/wording.js';
 import { app, open } from '../app/app.js';
 import { answer, glue, plan, questionsFor, runAfter } from '../what-if/lab.js';
@@ -115,22 +114,38 @@ function valuesOf({ kind, choices, range }) {
   return { switch: ['false', 'true'], share: ['50%'] }[kind] ?? ['1700ms'];
 }
 
-test('a setting that a chart leaves out changes no metric of a rough run, in any protocol', () => {
+test('a setting that the engine calls ignored changes no metric of a rough run, in any protocol', () => {
   for (const { name: protocol, knobs } of glue.catalog().protocols.filter(({ name }) => SYSTEMS.includes(name))) {
-    const settingsNamed = (names) =>
-      knobs.filter(({ name }) => names.includes(name)).flatMap((knob) => valuesOf(knob).map((one) => [knob.name, one]));
-    const metricsWith = (...settings) =>
-      glue.trials({ ...ROUGH_RUN, protocol, knobs: { loss: '25%', ...Object.fromEntries(settings) } }, '60s', 1, 2);
-    for (const [names, conditions] of CONDITIONS) {
-      const unmet = settingsNamed(Object.keys(conditions)).filter(([name, value]) => !conditions[name](value));
-      for (const condition of unmet) {
-        const expected = metricsWith(condition);
-        for (const setting of settingsNamed(names)) {
-          assert.deepEqual(metricsWith(condition, setting), expected, `${protocol}: ${setting} with ${condition}`);
-        }
+    const settingsOf = (some) => some.flatMap((knob) => valuesOf(knob).map((one) => ({ [knob.name]: one })));
+    const runWith = (settings) => ({ ...ROUGH_RUN, protocol, knobs: { loss: '25%', ...settings } });
+    const metricsWith = (settings) => glue.trials(runWith(settings), '60s', 1, 2);
+    const ignoredWith = (settings) => glue.ignored_settings(runWith(settings));
+    // Under these, the settings that the defaults ignore count, so that each condition is the only unmet one somewhere.
+    const wanted = { stop: 'counter', 'anti-entropy': 'true', compare: 'merkle', zones: '2', merge: 'tombstones' };
+    const using = Object.fromEntries(Object.entries(wanted).filter(([name]) => knobs.some((one) => one.name === name)));
+    const cases = [[{}, ignoredWith({})]];
+    for (const change of settingsOf(knobs)) {
+      const condition = { ...using, ...change };
+      cases.push([condition, ignoredWith(condition).filter((name) => !ignoredWith(using).includes(name))]);
+    }
+    assert.ok(cases[0][1].includes('buffer'), protocol);
+    for (const [condition, ignored] of cases.filter(([, names]) => names.length > 0)) {
+      const expected = metricsWith(condition);
+      for (const setting of settingsOf(knobs.filter(({ name }) => ignored.includes(name)))) {
+        const label = `${protocol}: ${JSON.stringify([setting, condition])}`;
+        assert.deepEqual(metricsWith({ ...condition, ...setting }), expected, label);
       }
     }
   }
+});
+
+test('a setting that every run would ignore cannot be varied', async () => {
+  const question = await firstQuestion('rumor', { stop: 'never' }, { knob: 'k', values: '1, 2' });
+  await assert.rejects(
+    plan(question),
+    (problem) => problem.field === 'k' && /set stop to counter/.test(problem.message),
+  );
+  assert.equal((await plan({ ...question, values: '2' })).points.length, 1);
 });
 
 test('SWIM’s chart names the suspicion timeout without suspicion too, because a push-pull can start one', async () => {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
 import { OPENING } from '../../../www/session/opening.js';
 import { experimentOf } from '../../../www/tools/lab/wording.js';
-import { answer, EXPERIMENTS, glue, plan, pool, questionsFor, runAfter, signal } from '../what-if/lab.js';
+import { answer, EXPERIMENTS, glue, plan, pool, questionsFor, runAfter, signal, worker } from '../what-if/lab.js';
 
 const EXERCISE = ['1s inject 1 pizza', '12s kill 3', '13s inject 1 sushi', '30s restart 3', '35s anti-entropy on'];
 
@@ -30,6 +30,29 @@ test('a point where most runs did not finish has no median, and says so', async 
   assert.equal(medians[2], null);
   assert.match(headline, /but with 1,000 nodes, 13 of 20 runs did not reach every node\.$/);
   assert.match(method, /With 1,000 nodes, 13 of 20 did not finish\./);
+});
+
+test('the saved table has the medians and the unfinished runs of the screen', async () => {
+  const { run } = await questionsFor(runAfter({ nodes: '12' }, ['1.06s inject 1', '2s kill 7', '3.06s inject 1']));
+  const axes = { knob: 'loss', values: '0%, 60%', nodes: '10, 100', measure: 'spread-time' };
+  const { result, reading, medians } = await answer({ ...run, ...axes });
+  const [head, ...lines] = (await result.csv(worker)).trim().split('\n');
+  const rowOf = (line) => Object.fromEntries(line.split(',').map((cell, i) => [head.split(',')[i], cell]));
+  const rows = lines.map(rowOf).filter(({ metric }) => metric === 'spread-time');
+  assert.ok(medians[0] > 0 && medians[3] === null, `${medians}`);
+  rows.forEach((row, i) => {
+    const unfinished = reading.points[i].results.filter(({ value }) => value === null).length;
+    assert.deepEqual([row.runs, row.unfinished, row.unit], ['20', String(unfinished), 'seconds']);
+    assert.equal(row.p50_rounds, String(medians[i] ?? ''));
+    assert.deepEqual([row.p50 === '', row.mean === ''], [medians[i] === null, unfinished > 0]);
+  });
+  assert.equal(rows.length, 4);
+});
+
+test('a crash that is not detected in time counts as the slowest among the metrics too', async () => {
+  const { crash } = await questionsFor(runAfter({ protocol: 'heartbeat' }));
+  const { reading } = await answer({ ...crash, nodes: '4', runs: '3', measure: 'metric:detect_all', until: '11s' });
+  assert.equal(reading.points[0].summary.unfinished, 3);
 });
 
 test('a slow network takes longer, although the stage counts rounds', async () => {

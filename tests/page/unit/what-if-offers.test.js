@@ -79,3 +79,8 @@ async function expectSameInLab(answer, name, values) {
     assert.deepEqual(medians, expected, id);
   }
 }
+
+test('a change that both runs would ignore is refused, as on the command line', async () => {
+  const { problem } = await prepare(opened('heartbeats', { detector: 'normal' }), 'timeout', '5s');
+  assert.equal(problem, 'Every run would ignore “timeout”. To make it count, set detector to timeout.');
+});

@@ -68,7 +68,7 @@ test('the proposed values lie around the one that takes effect', () => {
 async function swimSweep(knob, values, fixed = {}) {
   const { falseAlarms } = await questionsFor(runAfter({ protocol: 'swim', nodes: '16' }));
   const setup = { ...falseAlarms.setup, knobs: { loss: '30%', 'tcp-fallback': 'false', ...fixed } };
-  const kept = { asked: { id: 'false-alarms', unit: 'per-minute' }, window: 30e6 };
+  const kept = { id: 'false-alarms', unit: 'per-minute' };
   const answered = await answer({ ...falseAlarms, setup, knob, values, kept, runs: '3' });
   const view = { knob: knobOf('swim', knob), zero: answered.result.zeroIn(knob), y: '', title: '' };
   return { ...answered, picture: pictureOf(answered.reading.points, view), table: tableOf(answered.reading, view) };

@@ -44,7 +44,7 @@ export async function answersTo(glue, steps, seeds) {
       if (samples.length === 0) samples.push(...glue.measure(setup, scope, FIRST_REFERENCE_SEED, seeds));
       return samples;
     });
-    const comparisons = requests.compare(...sides);
+    const comparisons = requests.compare(measurement.question.measures, ...sides);
     for (const finding of findingsOf(measurement)) {
       const { asked, comparison: shown } = finding;
       const reference = comparisons[scope.measures.indexOf(asked.id)];

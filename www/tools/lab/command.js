@@ -34,9 +34,10 @@ export function commandLine({ question, scope, scenario }) {
 }
 
 /** @param {import('../../engine/types.js').Scope} scope */
-const scopeFlags = ({ measures, window, horizon }) => [
+const scopeFlags = ({ measures, window, own_windows: ownWindows = [], horizon }) => [
   ['--measure', measures.join(',')],
   ['--window', `${window / 1e6}s`],
+  ...ownWindows.map((own) => ['--window', `${own.measure}=${own.window / 1e6}s`]),
   ['--horizon', `${horizon / 1e6}s`],
 ];
 

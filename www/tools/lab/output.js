@@ -80,7 +80,7 @@ export class Output {
     say(this.#method, methodOf(result, reading));
     this.#plot.show(picture, sentenceOf(picture));
     this.#table.replaceChildren(tableOf(reading, { knob, title: y }));
-    const notes = [reading.metric?.help, theoryOf(reading), result.scope && words.lab.csvNote];
+    const notes = [reading.metric?.help, theoryOf(reading)];
     say(this.#notes, notes.filter(Boolean).join(' '));
     say(this.#command, commandLine(result));
     const replace = this.#command.textContent?.includes(` ${FILE} `) ? words.lab.replace(FILE) : '';

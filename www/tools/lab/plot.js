@@ -116,7 +116,8 @@ function plotOf({ lines, x, y, isWide, isShare, theory = '' }) {
   };
   const plotted = [...measured, ...expected('value', '10 9', theory), ...expected('leading', '1 8', words.lab.leading)];
   const positions = [...new Set(lines.flatMap(({ dots }) => dots.map((dot) => dot.x)))].sort((a, b) => a - b);
-  const highest = Math.max(0, ...bands.flatMap(({ high }) => high), ...plotted.flatMap((line) => line.y.map(Number)));
+  const highs = bands.flatMap(({ high }) => high).filter(Number.isFinite);
+  const highest = Math.max(0, ...highs, ...plotted.flatMap((line) => line.y.map(Number)));
   const lowest = Math.min(...bands.flatMap(({ low }) => low));
   // The labels of unfinished runs stand above their points.
   const headroom = lines.some(({ dots }) => dots.some(({ losses }) => losses)) ? 1.3 : 1.06;
@@ -147,7 +148,8 @@ function plotOf({ lines, x, y, isWide, isShare, theory = '' }) {
     },
     y: { label: isLog ? words.lab.logScale(y) : y, ...range, format },
     lines: plotted,
-    bands,
+    // A percentile among unfinished runs lies beyond the chart.
+    bands: bands.map((band) => ({ ...band, high: band.high.map((value) => Math.min(value, range.max)) })),
     marks,
   };
 }

@@ -18,45 +18,18 @@ const COMPANIONS = {
 
 /** @param {() => Glue} glue */
 export const labRequests = (glue) => ({
-  /**
-   * Returns a sweep's cells, the measures that suit its commands, and how long to take them. Refuses invalid cells.
-   * @param {Question} question
-   */
-  planSweep(question) {
-    const { setup, knob, until, kept } = question;
-    const cells = cellsOf(glue(), question);
-    // No seeds are run, so this only checks the cell and the stop condition.
-    for (const cell of cells) glue().trials(cell.setup, until, 0, 0);
-    const ask = (/** @type {Setup} */ last, /** @type {string} */ name) => glue().question(cells[0].setup, last, name);
-    const questions = cells.map((cell) => ask(cell.setup, knob || 'nodes'));
-    const last = cells[cells.length - 1].setup;
-    const offered = offeredBy([...questions[cells.length - 1].measures, ...ask(last, 'nodes').measures]);
-    // The engine offers only the measures that suit the varied setting and the commands, but it can take any.
-    if (kept && !offered.some(({ id }) => id === kept.id)) offered.push(askedAgain(glue(), last, kept));
-    const chosen = offered.map(({ id }) => id).filter((id) => id === question.measure);
-    const scopes = [
-      ...questions.map(({ scope }) => scope),
-      ...cells.map((cell) => glue().scope_for(cell.setup, chosen)),
-    ];
-    return {
-      cells,
-      zeros: cells.map((cell) => glue().zeros(cell.setup)),
-      offered,
-      window: Math.max(...scopes.map(({ window }) => window)),
-      horizon: Math.max(...scopes.map(({ horizon }) => horizon)),
-      scenario: glue().scenario_text({ ...setup, topology: '', knobs: {}, program: '' }),
-    };
-  },
+  /** @param {Question} question */
+  planSweep: (question) => planSweep(glue(), question),
 
   /**
-   * Returns the statistics of each list of results. The median is What if's, which counts the unfinished runs.
+   * Returns the statistics of each list of results. The median also says why it has no value.
    * @param {Measured[][]} columns
    * @returns {Statistics[]}
    */
   pointStatistics: (columns) =>
     columns.map((results) => ({
       median: results.length > 0 ? glue().compare(results, results).after : null,
-      summary: glue().summary(Float64Array.from(results, ({ value }) => value ?? NaN)),
+      summary: glue().summary_of_results(results),
     })),
 
   /**
@@ -85,6 +58,40 @@ export const labRequests = (glue) => ({
     return { setup: run, added: offer?.id, scope, measures: offeredBy(measures).map(({ id }) => id) };
   },
 });
+
+/**
+ * Returns a sweep's cells, the measures that suit its commands, and how long to take them. Refuses invalid cells,
+ * and a varied setting that all of them ignore.
+ * @param {Glue} glue
+ * @param {Question} question
+ */
+function planSweep(glue, question) {
+  const { setup, knob, until, kept } = question;
+  const cells = cellsOf(glue, question);
+  // No seeds are run, so this only checks the cell and the stop condition.
+  for (const cell of cells) glue.trials(cell.setup, until, 0, 0);
+  const setups = cells.map((cell) => cell.setup);
+  if (knob && valuesIn(question.values).length > 1) glue.check_varied(knob, setups);
+  const ask = (/** @type {Setup} */ last, /** @type {string} */ name) => glue.question(cells[0].setup, last, name);
+  const questions = cells.map((cell) => ask(cell.setup, knob || 'nodes'));
+  const last = cells[cells.length - 1].setup;
+  const offered = offeredBy([...questions[cells.length - 1].measures, ...ask(last, 'nodes').measures]);
+  // The engine offers only the measures that suit the varied setting and the commands, but it can take any.
+  if (kept && !offered.some(({ id }) => id === kept.id)) offered.push(askedAgain(glue, last, kept));
+  const chosen = offered.map(({ id }) => id).filter((id) => id === question.measure);
+  const scopes = [...questions.map(({ scope }) => scope), ...cells.map((cell) => glue.scope_for(cell.setup, chosen))];
+  return {
+    cells,
+    zeros: cells.map((cell) => glue.zeros(cell.setup)),
+    ignored: setups.map((one) => glue.ignored_settings(one)),
+    offered,
+    // The window that each measure needs by itself, in the order of `offered`.
+    windows: offered.map(({ id }) => Math.max(...setups.map((one) => glue.scope_for(one, [id]).window))),
+    window: Math.max(...scopes.map(({ window }) => window)),
+    horizon: Math.max(...scopes.map(({ horizon }) => horizon)),
+    scenario: glue.scenario_text({ ...setup, topology: '', knobs: {}, program: '' }),
+  };
+}
 
 /**
  * Returns a setup for each size and value. As on the command line, a knob with a single value is a fixed setting, which

@@ -8,13 +8,13 @@ import { durationUs } from '../../engine/pace.js';
 import { usesRounds } from '../../session/setup.js';
 import { countedInRounds, SPREAD_TIMES, wholeMedian } from '../workbench/what-if/measurement.js';
 import { METRIC_PREFIX } from './question.js';
-import { column, sweepCsv } from './results.js';
+import { column, sweepCsv, unitOf } from './results.js';
 import { sweep } from './sweep.js';
 import { valuesIn } from './values.js';
 
 /** @import { Lease, Pool } from '../../engine/pool.js' */
 /** @import { Expected, Knob, Measured, Metric, Protocol, Setup } from '../../engine/types.js' */
-/** @import { Point, Question, Reading } from './types.js' */
+/** @import { Point, Question, Reading, TableRow } from './types.js' */
 
 /** The theory of this metric also holds for the time that one update takes to reach everyone. */
 const CONVERGENCE = 'rounds_to_all';
@@ -54,20 +54,35 @@ export class Result {
    * @param {ReturnType<import('../../engine/types.js').WorkerApi['planSweep']>} plan
    * @param {{ protocol: Protocol, metrics: Metric[] }} catalog
    */
-  constructor(question, { cells, zeros, offered, window, horizon, scenario }, { protocol, metrics }) {
+  constructor(question, { cells, zeros, ignored, offered, windows, window, horizon, scenario }, { protocol, metrics }) {
     this.question = question;
     this.protocol = protocol;
     this.offered = offered;
     this.scenario = scenario;
-    this.points = cells.map((cell, i) => ({ cell, zeros: zeros[i], rows: [], samples: [], runs: 0 }));
+    this.points = cells.map((cell, i) => ({
+      cell,
+      zeros: zeros[i],
+      ignored: ignored[i],
+      rows: [],
+      samples: [],
+      runs: 0,
+    }));
     this.#metrics = metrics;
     this.shown = question.measure;
     if (question.measure.startsWith(METRIC_PREFIX)) return;
     const wanted = question.measures ?? [question.measure];
     const suited = wanted.flatMap((id) => offered.find((asked) => asked.id === id)?.id ?? []);
+    const measures = suited.length > 0 ? suited : [offered[0].id];
+    const shared = question.window ?? window;
+    // A harm needs time to happen. As in What if, an extra one must not move the window of the other measures.
+    const ownWindows = offered.flatMap(({ id, is_harm: isHarm, is_extra: isExtra }, i) => {
+      const needsOwn = (isHarm && windows[i] > shared) || (isExtra && measures.length > 1);
+      return needsOwn && measures.includes(id) ? { measure: id, window: windows[i] } : [];
+    });
     this.scope = {
-      measures: suited.length > 0 ? suited : [offered[0].id],
-      window: question.window ?? window,
+      measures,
+      window: shared,
+      own_windows: ownWindows,
       horizon: question.horizon ? Math.round(durationUs(question.horizon)) : horizon,
     };
     if (!this.has(this.shown)) [this.shown] = this.scope.measures;
@@ -122,6 +137,14 @@ export class Result {
   }
 
   /**
+   * Returns whether any point's runs use a setting.
+   * @param {string} name
+   */
+  uses(name) {
+    return this.points.some(({ ignored }) => !ignored.includes(name));
+  }
+
+  /**
    * Returns a setting's value in a cell.
    * @param {Setup} setup
    * @param {string} name
@@ -172,10 +195,9 @@ export class Result {
   #resultsOf(point, id) {
     const index = this.#ids.indexOf(id);
     if (this.scope) return point.samples.map(({ results }) => results[index]);
-    // Of the metrics, only this one lacks a value just because a run did not finish.
-    const missing = id === METRIC_PREFIX + CONVERGENCE ? 'not-within' : 'none';
     return Array.from(column(point, index, this.#metrics.length + 1), (value) => {
-      const result = Number.isNaN(value) ? { kind: missing, value: null } : { kind: 'value', value };
+      const missing = Number.isNaN(value) ? 'none' : 'not-within';
+      const result = Number.isFinite(value) ? { kind: 'value', value } : { kind: missing, value: null };
       return /** @type {Measured} */ ({ ...result, reason: null, from: 0, at: 0 });
     });
   }
@@ -189,19 +211,33 @@ export class Result {
   }
 
   /**
+   * Returns each point's results of a measure or metric with their statistics, in the unit that is shown.
+   * @param {Lease} worker
+   * @param {string} id
+   */
+  async #shownStatistics(worker, id) {
+    const round = SPREAD_TIMES.includes(id) ? this.#round : 0;
+    const convert = (/** @type {Measured} */ result) => (round ? countedInRounds(result, round) : result);
+    const columns = this.points.map((point) => this.#resultsOf(point, id).map(convert));
+    const statistics = (await worker.ask('pointStatistics', columns)).map(({ median, summary }, i) => ({
+      results: columns[i],
+      median: median && round ? wholeMedian(median) : median,
+      summary,
+    }));
+    return { statistics, isInRounds: round > 0 };
+  }
+
+  /**
    * Returns the statistics of the shown measure, for the runs so far.
    * @param {Lease} worker
    * @returns {Promise<Reading>}
    */
   async read(worker) {
     const { shown: id, points, state, runsDone } = this;
-    const round = SPREAD_TIMES.includes(id) ? this.#round : 0;
-    const convert = (/** @type {Measured} */ result) => (round ? countedInRounds(result, round) : result);
     const measured = points.map((point) => ({ setup: point.cell.setup, results: this.#resultsOf(point, id) }));
-    const columns = measured.map(({ results }) => results.map(convert));
     const width = this.#metrics.length + 1;
     const capped = points.map((point) => column(point, width - 1, width).filter(Boolean).length);
-    const statistics = await worker.ask('pointStatistics', columns);
+    const { statistics, isInRounds } = await this.#shownStatistics(worker, id);
     const asked = this.offered.find((one) => one.id === id);
     const mayHavePauses = asked && state === 'done' && !this.question.isExperiment;
     return {
@@ -210,16 +246,9 @@ export class Result {
       state,
       runsDone,
       laterCommand: mayHavePauses ? await worker.ask('laterCommand', asked.id, measured) : null,
-      asked: asked && { ...asked, unit: round ? 'rounds' : asked.unit },
+      asked: asked && { ...asked, unit: isInRounds ? 'rounds' : asked.unit },
       metric: this.#metrics.find(({ name }) => METRIC_PREFIX + name === id),
-      points: statistics.map(({ median, summary }, i) => ({
-        cell: points[i].cell,
-        results: columns[i],
-        capped: capped[i],
-        median: median && round ? wholeMedian(median) : median,
-        summary,
-        expected: null,
-      })),
+      points: statistics.map((one, i) => ({ ...one, cell: points[i].cell, capped: capped[i], expected: null })),
     };
   }
 
@@ -258,13 +287,43 @@ export class Result {
 
   /** @param {Lease} worker */
   async csv(worker) {
-    const ids = this.#ids;
-    const valuesOf = (/** @type {Point} */ point, /** @type {string} */ id) =>
-      Float64Array.from(this.#resultsOf(point, id), ({ value }) => value ?? NaN);
-    const columns = this.points.map((point) => ids.map((id) => valuesOf(point, id)));
-    const summaries = await Promise.all(columns.map((ofPoint) => worker.ask('summaries', ofPoint)));
-    const names = ids.map((id) => ({ name: id.replace(METRIC_PREFIX, '') }));
-    return sweepCsv(this.#withColumns(), summaries, names);
+    const byId = await Promise.all(
+      this.#ids.map((id, index) => (this.scope ? this.#measureRows(worker, id) : this.#metricRows(worker, index))),
+    );
+    const byPoint = this.points.map((_, i) => byId.map((rows) => rows[i]));
+    return sweepCsv(this.#withColumns(), byPoint);
+  }
+
+  /**
+   * Returns a measure's row of the saved table, for each point.
+   * @param {Lease} worker
+   * @param {string} name
+   * @returns {Promise<TableRow[]>}
+   */
+  async #measureRows(worker, name) {
+    const unit = this.offered.find(({ id }) => id === name)?.unit ?? '';
+    const columns = this.points.map((point) => this.#resultsOf(point, name));
+    const shown = await this.#shownStatistics(worker, name);
+    return (await worker.ask('pointStatistics', columns)).map(({ summary }, i) => {
+      const rounds = shown.isInRounds ? shown.statistics[i].median?.value : null;
+      return { name, summary, runs: columns[i].length, unit, rounds };
+    });
+  }
+
+  /**
+   * Returns a metric's row of the saved table, for each point.
+   * @param {Lease} worker
+   * @param {number} index The metric's position in the catalog.
+   * @returns {Promise<TableRow[]>}
+   */
+  async #metricRows(worker, index) {
+    const metric = this.#metrics[index];
+    const columns = this.points.map((point) => column(point, index, this.#metrics.length + 1));
+    return (await worker.ask('summaries', columns)).map((summary, i) => {
+      const { cell, runs } = this.points[i];
+      const unit = unitOf(metric, [cell], (knob) => this.valueIn(cell.setup, knob));
+      return { name: metric.name, summary, runs, unit, rounds: unit === 'rounds' ? summary?.p50 : null };
+    });
   }
 
   /** Returns the cells with a column for each setting that varies, and then for each that is not at its default. */

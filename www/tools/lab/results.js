@@ -5,7 +5,7 @@ import { decimal, words as say } from '../../words/words.js';
 import { readable } from '../workbench/values.js';
 import { placeOf } from './question.js';
 
-/** @import { Cell, Knob, Metric, Summary } from '../../engine/types.js' */
+/** @import { Cell, Knob, Metric } from '../../engine/types.js' */
 /** @import { ZeroEntry } from '../../engine/generated.js' */
 /** @import { Line, Picture, Point } from './types.js' */
 
@@ -95,7 +95,7 @@ export function titleOf(metric, cells, usual) {
 
 /** A number on four digits, but never rounded above the point. @param {number | null | undefined} value */
 export function figure(value) {
-  if (value === null || value === undefined) return '–';
+  if (value === null || value === undefined || value === Infinity) return '–';
   if (Number.isInteger(value)) return decimal(value, 0);
   const digits = Math.min(9, Math.max(1, 3 - Math.floor(Math.log10(Math.abs(value)))));
   return decimal(value, digits);
@@ -105,18 +105,20 @@ const STATISTICS = Object.freeze(/** @type {const} */ (['mean', 'sd', 'p5', 'p50
 
 /**
  * A row for each point and metric, as `gossip-lab sweep --csv` prints it.
- * @param {Cell[]} cells @param {(Summary | null)[][]} summaries  By point, then by metric. @param {Pick<Metric, 'name'>[]} metrics
+ * @param {Cell[]} cells @param {import('./types.js').TableRow[][]} table  By point, then by metric.
  */
-export function sweepCsv(cells, summaries, metrics) {
+export function sweepCsv(cells, table) {
   const knobs = cells[0].chosen.map(([name]) => name).filter((name) => name !== 'nodes');
-  const head = ['protocol', 'nodes', ...knobs, 'metric', 'count', ...STATISTICS];
-  const rows = cells.flatMap((cell, i) => metrics.map(({ name }, m) => {
-    const summary = summaries[i][m];
-    const numbers = STATISTICS.map((which) => summary?.[which] ?? '');
-    return [cell.setup.protocol, chosen(cell, 'nodes'), ...knobs.map((knob) => chosen(cell, knob)), name, summary?.count ?? 0, ...numbers];
+  const head = ['protocol', 'nodes', ...knobs, 'metric', 'count', ...STATISTICS, 'runs', 'unfinished', 'unit', 'p50_rounds'];
+  const rows = cells.flatMap((cell, i) => table[i].map(({ name, summary, runs, unit, rounds }) => {
+    const numbers = STATISTICS.map((which) => finite(summary?.[which]));
+    return [cell.setup.protocol, chosen(cell, 'nodes'), ...knobs.map((knob) => chosen(cell, knob)), name, summary?.count ?? 0, ...numbers, runs, summary?.unfinished ?? 0, unit, finite(rounds)];
   }));
   return [head, ...rows].map((row) => `${row.map(field).join(',')}\n`).join('');
 }
+
+/** @param {number | null | undefined} value */
+const finite = (value) => (Number.isFinite(value) ? Number(value) : '');
 
 /** @param {string | number} value */
 const field = (value) => (/[",\n]/.test(String(value)) ? `"${String(value).replaceAll('"', '""')}"` : String(value));

@@ -110,9 +110,9 @@ export const lab = {
     crash: 'den Absturz',
     requests: 'die Lese- und Schreibzugriffe',
   },
-  /** @type {(runs: string, hasLosses: boolean) => string} */
-  medians: (runs, hasLosses) =>
-    `Mediane aus ${runs} ${runs === '1' ? 'Lauf' : 'Läufen'}; die Bänder zeigen die mittleren 90 %${hasLosses ? ' der Läufe mit Wert' : ''}.`,
+  /** @type {(runs: string) => string} */
+  medians: (runs) => `Mediane aus ${runs} ${runs === '1' ? 'Lauf' : 'Läufen'}; die Bänder zeigen die mittleren 90 %.`,
+  slowest: 'Ein nicht beendeter Lauf zählt als der langsamste.',
   losses: {
     /** @type {(runs: number, all: number) => string} */
     unfinished: (runs, all) => `${runs} von ${all} nicht fertig`,
@@ -179,7 +179,6 @@ export const lab = {
   },
   heads: ['Median', '5. Perzentil', '95. Perzentil', 'Mittel', 'Läufe', 'Theorie'],
   leading: 'Führende Terme',
-  csvNote: 'Die CSV-Datei nennt Zeiten in Sekunden, und ihre Statistik umfasst nur Läufe mit Wert.',
   shell: 'Dieser Befehl gibt die CSV-Daten aus:',
   /** @type {(placeholder: string) => string} */
   replace: (placeholder) => `Ersetze ${placeholder} durch den Pfad deines Programms oder deiner Kantenliste.`,

@@ -157,9 +157,9 @@ export const lab = {
     crash: 'the crash',
     requests: 'the reads and writes',
   }),
-  /** @type {(runs: string, hasLosses: boolean) => string} */
-  medians: (runs, hasLosses) =>
-    `Medians of ${runs} ${runs === '1' ? 'run' : 'runs'}; bands hold the middle 90%${hasLosses ? ' of those with a value' : ''}.`,
+  /** @type {(runs: string) => string} */
+  medians: (runs) => `Medians of ${runs} ${runs === '1' ? 'run' : 'runs'}; bands hold the middle 90%.`,
+  slowest: 'An unfinished run counts as the slowest.',
   losses: {
     /** @type {(runs: number, all: number) => string} */
     unfinished: (runs, all) => `${runs} of ${all} did not finish`,
@@ -181,7 +181,6 @@ export const lab = {
   points: 'All points',
   heads: ['Median', '5th percentile', '95th percentile', 'Mean', 'Runs', 'Theory'],
   leading: 'Leading terms',
-  csvNote: 'The CSV has times in seconds, and its statistics cover only the runs with a value.',
   shell: 'This command prints the CSV:',
   /** @type {(placeholder: string) => string} */
   replace: (placeholder) => `Replace ${placeholder} with the path of your program or edge list.`,

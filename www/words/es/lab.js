@@ -114,9 +114,9 @@ export const lab = {
     crash: 'la caída',
     requests: 'las lecturas y escrituras',
   },
-  /** @type {(runs: string, hasLosses: boolean) => string} */
-  medians: (runs, hasLosses) =>
-    `Medianas de ${runs} ${runs === '1' ? 'prueba' : 'pruebas'}; las bandas abarcan el 90 % central${hasLosses ? ' de las que tienen valor' : ''}.`,
+  /** @type {(runs: string) => string} */
+  medians: (runs) => `Medianas de ${runs} ${runs === '1' ? 'prueba' : 'pruebas'}; las bandas abarcan el 90 % central.`,
+  slowest: 'Una prueba sin terminar cuenta como la más lenta.',
   losses: {
     /** @type {(runs: number, all: number) => string} */
     unfinished: (runs, all) => `${runs} de ${all} sin terminar`,
@@ -183,7 +183,6 @@ export const lab = {
   },
   heads: ['Mediana', 'Percentil 5', 'Percentil 95', 'Media', 'Pruebas', 'Teoría'],
   leading: 'Términos principales',
-  csvNote: 'El CSV da los tiempos en segundos, y sus estadísticas solo incluyen las pruebas con valor.',
   shell: 'Esta orden imprime el CSV:',
   /** @type {(placeholder: string) => string} */
   replace: (placeholder) => `Sustituye ${placeholder} por la ruta de tu programa o lista de aristas.`,

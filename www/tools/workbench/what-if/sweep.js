@@ -1,7 +1,7 @@
 /** “All values”: the changed setting as a sweep for the lab, with this run's commands and measures. */
 import { typicalAmount } from '../values.js';
 import { mainValues, UNLIMITED } from './controls.js';
-import { hasChanged } from './relevance.js';
+import { hasChanged } from './findings.js';
 import { findingsOf } from './wording.js';
 
 /** @import { Field } from '../settings.js' */
