@@ -1,5 +1,6 @@
 //! The list of protocols, with their types erased, and the functions that validate a setup and start a run.
 
+mod conditions;
 #[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub(crate) mod corrections;
 mod error;
@@ -8,6 +9,8 @@ mod failure;
 pub mod family;
 mod lines;
 mod list;
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
+mod ranking;
 mod subsets;
 mod what_if;
 

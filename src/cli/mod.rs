@@ -26,6 +26,7 @@ mod run;
 mod saved;
 mod shorthand;
 mod source;
+mod statistics;
 mod story;
 mod summarise;
 mod sweep;

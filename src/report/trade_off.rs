@@ -27,8 +27,6 @@ pub struct TradeOff {
     /// Other settings that the experiment changes, as pairs of name and value. Settings that the protocol lacks are
     /// ignored.
     pub other_settings: &'static [(&'static str, &'static str)],
-    /// The cluster size to suggest when the cluster is too small to show the setting's cost.
-    pub suggested_nodes: u32,
     /// The smallest cluster in which the setting's own experiment shows its cost at all.
     pub(crate) needed_nodes: u32,
 }
@@ -62,7 +60,7 @@ pub struct Impact {
 }
 
 /// Whether a measure is a setting's benefit or its cost.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, serde::Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MeasureRole"))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
@@ -103,7 +101,6 @@ impl TradeOff {
             schedule: None,
             victims: Victims::One,
             other_settings: &[],
-            suggested_nodes: 0,
             needed_nodes: 0,
         }
     }
@@ -121,11 +118,6 @@ impl TradeOff {
     /// Sets the values that other settings need for this one to have a visible effect.
     pub const fn with_settings(self, other_settings: &'static [(&'static str, &'static str)]) -> Self {
         Self { other_settings, ..self }
-    }
-
-    /// Sets the cluster size to suggest when the cluster is too small to show the setting's cost.
-    pub const fn suggesting_nodes(self, suggested_nodes: u32) -> Self {
-        Self { suggested_nodes, ..self }
     }
 
     /// Sets the smallest cluster in which the setting's own experiment shows its cost at all.

@@ -26,8 +26,7 @@ const TRADE_OFFS: &[TradeOff] = &[
         "fanout",
         &[Impact::gain(SpreadTime, Falls), Impact::cost(Messages, Rises).hidden(), Impact::cost(BusiestNode, Rises)],
     )
-    .capped_at(Cap::Peers)
-    .suggesting_nodes(20),
+    .capped_at(Cap::Peers),
     TradeOff::new(
         "mode",
         &[Impact::gain(SpreadTime, Ranked(common::MODES)), Impact::cost(Messages, Ranked(&["push", "push-pull"]))],
