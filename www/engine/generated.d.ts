@@ -223,7 +223,7 @@ export type Asked = {
   is_harm: boolean,
   /** Whether the measure is a harm that the protocol declares only for other settings. It matters only if it changes. */
   is_extra: boolean,
-  /** Whether the page leaves the measure out, because it would mislead about this change. */
+  /** Whether an answer leaves the measure out, because it would mislead about this change. */
   is_hidden: boolean, };
 
 /** What a node knows about a crash, leave or return, in cases where its [`NodeAnswer`] alone would be misleading. */
@@ -534,7 +534,11 @@ export type Comparison = {
   /** The means of the runs that finished, before and after; zero if none did. */
   means: [number, number],
   /** Whether the two sets are far apart, and the verdict is `Same` only because the runs vary too much. */
-  is_unclear: boolean, };
+  is_unclear: boolean,
+  /** Whether the change is a gain or a cost in this measure, if it is either. */
+  effect: MeasureRole | null,
+  /** The measure whose change explains this verdict, which must then not be claimed. Only `judge` sets this. */
+  follows_from: Measure | null, };
 
 /** The statistic on which a verdict rests. */
 export type ComparisonBasis = "median" | "mean" | "finished";
@@ -1843,6 +1847,13 @@ export type OwnFinding = { node: NodeId, at: number,
   /** Whether this node was the first to detect the fault. */
   is_first: boolean, };
 
+/** The period over which one measure is taken. */
+export type OwnWindow = {
+  /** What is measured. */
+  measure: Measure,
+  /** The period's length, in microseconds. */
+  window: number, };
+
 /** A period in which a node's true state did not change. */
 export type Period = { since: number, until: number, state: Truth, };
 
@@ -2209,7 +2220,9 @@ export type Scope = {
   /** The period over which rates and fractions of time are measured, in microseconds. */
   window: number,
   /** How long to wait for an outcome after the last command, in microseconds. */
-  horizon: number, };
+  horizon: number,
+  /** The measures that do not share `window`. Each is taken as if it were the only one, and affects no other. */
+  own_windows?: Array<OwnWindow>, };
 
 /** The cluster that a search would use for a setup, and the searches that are possible on it. */
 export type SearchPlan = {
@@ -2651,13 +2664,20 @@ export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests
   /** What the reply says, if the command is a service lookup. */
   lookup: LookupResult | null, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, } | { "type": "eviction", since: number, at: number, removed: number, added_back: number, total: number, is_running: boolean, };
 
-/** Statistics of the runs in which a metric had a value. */
+/**
+ * Statistics of the runs to which a metric applies.
+ *
+ * A run that did not finish counts as the slowest. A statistic that depends on such a run is infinite, and JSON has
+ * `null` for it.
+ */
 export type Summary = {
   /** How many runs had a value. */
   count: number,
+  /** How many runs had no value because their outcome was due and did not come. */
+  unfinished: number,
   /** The arithmetic mean. */
   mean: number,
-  /** The sample standard deviation (divisor n − 1), or `None` for a single run. */
+  /** The sample standard deviation (divisor n − 1), or `None` for a single run, or if any run is unfinished. */
   sd: number | null,
   /**
    * The 5th percentile. Percentiles interpolate linearly between the two nearest values (Hyndman and Fan 1996, type
