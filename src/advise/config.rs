@@ -2,10 +2,11 @@
 
 use super::messages::{self, fill, list};
 use super::parse::{Fault, Format};
+use super::renderings::renderings;
 use super::schema::{
     self, Candidate, Dependency, Identification, Matcher, Reading, Ring, SCHEMAS, Schema, Signature, Source,
 };
-use super::unwrap::{Entry, File, Input, JSON_FLAG, Layer, Tool, describe, split_skipped, unwrap};
+use super::unwrap::{Entry, File, Input, JSON_FLAG, Layer, Program, Tool, describe, split_skipped, unwrap};
 use crate::knob::Problem;
 use crate::text::escape_controls;
 use serde::Serialize;
@@ -98,6 +99,7 @@ impl Config {
     /// Reads `files` as one configuration, in which later files override earlier ones.
     ///
     /// Without `product`, fails unless the files identify exactly one supported product, with gossip turned on.
+    /// Always fails if a decisive setting is invalid, or differs between the branches of a template.
     pub fn read(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
         let (files, skipped) = split_skipped(files);
         let mut result = Self::read_texts(&files, product);
@@ -134,7 +136,18 @@ impl Config {
         let is_assignment =
             |entry: &Entry| entry.origin.format == Format::Lines && entry.origin.layer != Layer::Environment;
         let is_excerpt = found.candidates.is_empty() || product.is_some() && input.entries.iter().all(is_assignment);
-        let mut matcher = Matcher::run(schema, &input, &|entry| !found.belongs_to_other(entry, program), is_excerpt);
+        let reader = Reader { schema, signatures: &signatures, programs: &programs, is_excerpt };
+        let branch = reader.agreed_branch(files, product.is_some())?;
+        let mut matcher = reader.run(&input);
+        // Branches that share a line, such as `{% if a %}5{% else %}5{% endif %}`, cannot be read together.
+        if let Some(alone) = branch.as_ref().map(|branch| reader.run(branch))
+            && (matcher.invalid.is_some() || difference(&matcher.depends_on, &alone.depends_on).is_some())
+        {
+            matcher = alone;
+        }
+        if let Some(message) = matcher.invalid.take() {
+            return Err(Refusal::new(message, Vec::new()));
+        }
         let tool = tool(&input, &matcher);
         let mut warnings = Vec::from_iter(tool.map(|tool| not_final(tool, schema.signature)));
         warnings.extend(input_warnings(&input, &matcher, files.len() > 1));
@@ -165,6 +178,60 @@ impl Config {
     pub(super) fn replicas(&self) -> Option<&Dependency> {
         self.basis.depends_on.iter().find(|dependency| dependency.setting == schema::REPLICAS_FLAG)
     }
+}
+
+/// Matches inputs against the schema of one product.
+struct Reader<'a> {
+    schema: &'static Schema,
+    signatures: &'a [&'static Signature],
+    programs: &'a [Program],
+    is_excerpt: bool,
+}
+
+impl Reader<'_> {
+    fn run<'a>(&self, input: &'a Input) -> Matcher<'a> {
+        let found = Identification::new(input, self.signatures);
+        let program = self.schema.signature.program.name;
+        Matcher::run(self.schema, input, &|entry| !found.belongs_to_other(entry, program), self.is_excerpt)
+    }
+
+    /// Returns one rendering of a template in which gossip is on, or `None` if there is none.
+    ///
+    /// Fails unless all such renderings have the same valid decisive settings. Also fails if gossip is off in another
+    /// one, unless the user `has_chosen` the product.
+    fn agreed_branch(&self, files: &[File], has_chosen: bool) -> Result<Option<Input>, Refusal> {
+        let mut agreed: Option<(Vec<Dependency>, Input)> = None;
+        let mut can_be_off = false;
+        for rendering in renderings(files) {
+            let input = unwrap(&rendering, self.programs).map_err(|message| Refusal::new(message, Vec::new()))?;
+            // A condition around the whole file only decides whether the file exists.
+            if input.entries.is_empty() {
+                continue;
+            }
+            let Matcher { invalid, off, depends_on, .. } = self.run(&input);
+            let error = invalid.or_else(|| difference(&agreed.as_ref().filter(|_| off.is_none())?.0, &depends_on));
+            if let Some(message) = error {
+                return Err(Refusal::new(message, Vec::new()));
+            }
+            match off {
+                Some(_) => can_be_off = true,
+                None => agreed = agreed.or(Some((depends_on, input))),
+            }
+        }
+        if can_be_off && agreed.is_some() && !has_chosen {
+            let refusal = Refusal::new(messages::OFF_IN_BRANCH.into(), vec![self.schema.product.name]);
+            return Err(Refusal { off: true, ..refusal });
+        }
+        Ok(agreed.map(|(_, input)| input))
+    }
+}
+
+/// Returns an error message for the first decisive setting that differs between two readings of a template.
+fn difference(first: &[Dependency], second: &[Dependency]) -> Option<String> {
+    first.iter().filter(|one| one.decisive).find_map(|one| {
+        let other = second.iter().find(|other| other.setting == one.setting && !one.has_value_of(other))?;
+        Some(fill(messages::BRANCHES_DIFFER, &[&one.setting, &one.value, &other.value]))
+    })
 }
 
 /// Builds the warning that lists skipped directory entries. Subdirectories come first, and hidden files last.
@@ -266,11 +333,7 @@ fn basis(matcher: &Matcher, found: &Identification, tool: Option<Tool>) -> Basis
         other.product.name != product.name
             && (family(other.signature) == family(signature) || found.candidate(other.product.name).is_some())
     };
-    // Flags are matched with one dash, but most programs need two.
-    let assignment = |(key, value): (&String, &String)| {
-        let dash = if key.starts_with('-') && !key.starts_with("-D") && !key.starts_with("--") { "-" } else { "" };
-        format!("{dash}{key}={value}")
-    };
+    let assignment = |(key, value): (&String, &String)| format!("{}={value}", schema::as_typed(key));
     Basis {
         version: matcher.version,
         evidence: found.candidate(signature.program.name).map(|it| it.evidence.clone()).unwrap_or_default(),

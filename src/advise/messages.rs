@@ -32,6 +32,10 @@ pub const IN_FILE: &str = "In the file named #: #";
 pub const IN_EMBEDDED_FILE: &str = "In an embedded file: #";
 pub const CONDITIONS: &str =
     "This is a template, and all branches of its conditions were read. Render it first for an exact answer.";
+pub const BRANCHES_DIFFER: &str =
+    "The answer depends on #, which is # in one branch of this template and # in another. Render the template first.";
+pub const OFF_IN_BRANCH: &str = "Gossip is on in only some branches of this template. Render the template first.";
+pub const INVALID: &str = "The answer depends on #, whose value cannot be used: #.";
 pub const FILE_MISSING: &str =
     "The input refers to a configuration file that it does not contain. Settings in that file were not applied.";
 pub const SCRIPT_MISSING: &str = "The container starts with the script #, which the input does not contain. Flags and \

@@ -15,6 +15,7 @@ mod parse;
 pub mod products;
 mod question;
 pub mod reading;
+mod renderings;
 mod schema;
 mod search;
 mod study;

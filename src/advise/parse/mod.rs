@@ -1,5 +1,6 @@
 //! Stage 1 of the reader: detects a text's format and parses it into a [`Tree`].
 
+pub mod branches;
 mod hcl;
 mod hcl1;
 mod languages;

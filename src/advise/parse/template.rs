@@ -31,9 +31,9 @@ pub fn expand(source: &str, variables: &Variables) -> Expanded {
         text += &rest[..start];
         rest = &rest[start..];
         let window = &rest[..rest.floor_char_boundary(MAX_ACTION)];
-        let (length, replacement) = if let Some((length, keyword, prints)) = action(window) {
-            has_conditions |= keyword == "if";
-            (length, if prints { UNRESOLVED } else { "" })
+        let (length, replacement) = if let Some(action) = action(window) {
+            has_conditions |= action.keyword() == "if";
+            (action.length, if action.prints() { UNRESOLVED } else { "" })
         } else {
             variable(window, variables).unwrap_or((1, &rest[..1]))
         };
@@ -51,13 +51,34 @@ pub fn expand(source: &str, variables: &Variables) -> Expanded {
     Expanded { text, has_conditions }
 }
 
-/// Returns the length and first word of the action that `text` starts with, and whether it prints a value.
-fn action(text: &str) -> Option<(usize, &str, bool)> {
-    let (open, close) = ACTIONS.iter().find(|(open, _)| text.starts_with(open))?;
-    let (inside, _) = text[open.len()..].split_once(close).filter(|(inside, _)| !inside.contains(open))?;
-    let keyword = inside.trim_matches(['-', '~']).split_whitespace().next().unwrap_or_default();
-    let prints = ["{{", "<%=", "%{"].iter().any(|open| text.starts_with(open)) && !CONTROL_WORDS.contains(&keyword);
-    Some((open.len() + inside.len() + close.len(), keyword, prints))
+/// A template action, such as `{{ … }}`.
+pub(super) struct Action<'a> {
+    /// The opening delimiter.
+    pub open: &'static str,
+    /// The text between the delimiters.
+    pub inside: &'a str,
+    /// The length in bytes, with the delimiters.
+    pub length: usize,
+}
+
+impl Action<'_> {
+    fn keyword(&self) -> &str {
+        self.inside.trim_matches(['-', '~']).split_whitespace().next().unwrap_or_default()
+    }
+
+    /// Whether the action prints a value.
+    pub fn prints(&self) -> bool {
+        let can_print = ["{{", "%{"].contains(&self.open) || self.open == "<%" && self.inside.starts_with('=');
+        can_print && !CONTROL_WORDS.contains(&self.keyword())
+    }
+}
+
+/// Returns the action that `text` starts with.
+pub(super) fn action(text: &str) -> Option<Action<'_>> {
+    let &(open, close) = ACTIONS.iter().find(|(open, _)| text.starts_with(open))?;
+    let window = &text[open.len()..text.floor_char_boundary(MAX_ACTION)];
+    let (inside, _) = window.split_once(close).filter(|(inside, _)| !inside.contains(open))?;
+    Some(Action { open, inside, length: open.len() + inside.len() + close.len() })
 }
 
 /// Returns the length and value of the `$NAME`, `$(NAME)`, `${NAME}` or `${NAME:-default}` that `text` starts with.

@@ -3,7 +3,7 @@
 //! Checked against grafana/dskit at 0682988 (August 2026): `kv/memberlist/memberlist_client.go`, `tcp_transport.go`,
 //! `ring/lifecycler.go`, and `IsHeartbeatHealthy` in `ring/model.go`.
 
-use super::matcher::{Dependency, Matcher, Ring};
+use super::matcher::{DECISIVE, Dependency, Matcher, Ring};
 use super::product::{Key, Own, Product, ignored, own, proposed, turns};
 use super::values::go_duration;
 use crate::advise::messages::{self, JOINING, LEAVING, NAME, OVERLOAD, SECRET, UNRELATED, fill};
@@ -121,7 +121,7 @@ pub fn apply(matcher: &mut Matcher, keys: &RingKeys) {
         let text = matcher.settings.get(last(paths)).cloned().unwrap_or(value.to_string());
         let mut dependency = Dependency::new(last(paths), &text, written.is_some());
         dependency.why = keys.defaults_from.filter(|_| written.is_none()).map(String::from);
-        dependency.decisive = paths == keys.timeout;
+        dependency.decisive = DECISIVE.contains(&name);
         matcher.depend(dependency);
         // Record the value even if it is a default, which may depend on keys that a shared URL omits.
         matcher.keep(&format!("{}={value}", last(paths)));

@@ -6,12 +6,12 @@ mod mentions;
 mod mounts;
 mod strays;
 
-pub use dependencies::{Dependency, Source};
+pub use dependencies::{DECISIVE, Dependency, Source};
 
 use super::identify::Signature;
 use super::product::{Key, Product, Role};
 use super::reading::{Fate, Line, Reading};
-use super::values::{boolean, convert, letters, safe_name};
+use super::values::{as_typed, boolean, convert, letters, safe_name};
 use crate::advise::messages::{self, fill};
 use crate::advise::unwrap::{Entry, Input, Launch, Layer, Pattern, Version};
 use serde::Serialize;
@@ -23,6 +23,8 @@ const MAX_NAMED: usize = 12;
 const MAX_OVERRIDDEN: usize = 3;
 /// The maximum number of unknown keys to list. The rest count as unrelated settings.
 const MAX_UNKNOWN_LINES: usize = 50;
+/// A value with one of these characters was cut out of a pattern, as in `sed 's/--flag .*/--flag 5s/'`.
+const PATTERN_SYNTAX: [char; 4] = ['/', '*', '\\', '|'];
 
 /// Everything that the reader knows about a product.
 #[derive(Debug)]
@@ -77,6 +79,8 @@ pub struct Matcher<'a> {
     pub locked: BTreeSet<&'static str>,
     /// Warnings about the lines that mention a setting but were not understood.
     pub unread: Vec<String>,
+    /// The error for the first decisive setting whose value is invalid. With one, there is no answer.
+    pub invalid: Option<String>,
     input: &'a Input,
     /// The input entries that belong to this product, by their index in the input. Each entry's `keys` also lists its
     /// other spellings, such as the config file key that a flag stands for.
@@ -107,6 +111,7 @@ impl<'a> Matcher<'a> {
             depends_on: Vec::new(),
             locked: BTreeSet::new(),
             unread: Vec::new(),
+            invalid: None,
             input,
             entries: own.map(|(index, entry)| (index, aliased(entry))).collect(),
             lines: BTreeMap::new(),
@@ -286,14 +291,19 @@ impl<'a> Matcher<'a> {
         knob: &'static str,
         parse: &dyn Fn(&str) -> Result<T, String>,
     ) -> Option<T> {
+        let setting = paths.rsplit(' ').next().unwrap_or(paths);
         let mut winner: Option<(T, String)> = None;
+        // Why the value that takes precedence is invalid, if it is.
+        let mut invalid = None;
+        let mut has_invalid_number = false;
         let (mut taken, mut overridden) = (Vec::new(), Vec::new());
         for index in self.select(paths).into_iter().rev() {
             let entry = &self.entries[&index];
             // The entry is nested under the setting's key, so the input has a block where a value belongs.
             let is_exact = |key: &String| paths.split(' ').any(|path| letters(path) == letters(key));
             if !entry.keys.iter().any(is_exact) {
-                let key = paths.rsplit(' ').next().unwrap_or(paths).to_string();
+                let key = setting.to_string();
+                invalid = invalid.or(winner.is_none().then(|| messages::NOT_A_VALUE.to_string()));
                 self.report(key.clone(), messages::NOT_A_VALUE.to_string());
                 let fate = Fate::Ignored { why: messages::NOT_A_VALUE.to_string() };
                 self.lines.insert(index, Line { key, value: None, fate });
@@ -303,7 +313,13 @@ impl<'a> Matcher<'a> {
             let parsed = if entry.is_unresolved() { Err(messages::UNRESOLVED.to_string()) } else { parse(&value) };
             match (parsed, &winner) {
                 _ if value.is_empty() => self.list(index, None, Fate::Ignored { why: messages::EMPTY.to_string() }),
-                (Err(why), _) => self.reject_entry(index, None, &why),
+                (Err(why), _) => {
+                    self.reject_entry(index, None, &why);
+                    if winner.is_none() && why != messages::UNRESOLVED && !value.contains(PATTERN_SYNTAX) {
+                        has_invalid_number |= value.contains(|c: char| c.is_ascii_digit());
+                        invalid.get_or_insert(why);
+                    }
+                }
                 (Ok(parsed), Some((used, _))) if parsed != *used => overridden.push((index, value)),
                 (Ok(parsed), _) => {
                     self.list(index, Some(value.clone()), Fate::Used { knob });
@@ -312,11 +328,21 @@ impl<'a> Matcher<'a> {
                 }
             }
         }
+        // Beside a valid value, mere words are more likely a script's message, as in `echo "Use --flag to …"`.
+        let is_meant = has_invalid_number || winner.is_none();
+        if let Some(why) = invalid.filter(|_| is_meant && DECISIVE.contains(&knob)) {
+            self.refuse(setting, &why);
+        }
         let (parsed, text) = winner?;
         self.reject_overridden(overridden, &text);
         self.check_variables(&taken);
         self.settings.insert(paths.split_whitespace().last()?.to_string(), text);
         Some(parsed)
+    }
+
+    /// Records that the decisive `setting` has an invalid value.
+    fn refuse(&mut self, setting: &str, why: &str) {
+        self.invalid.get_or_insert_with(|| fill(messages::INVALID, &[&as_typed(setting), why]));
     }
 
     /// Warns that `entries` were overridden by the value `used`. Each is an index and the entry's own value.

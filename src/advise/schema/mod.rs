@@ -27,6 +27,7 @@ pub use matcher::{Dependency, Matcher, Ring, Schema, Source};
 pub use product::{Key, Own, Product, Role};
 pub use reading::{Fate, Line, Reading};
 pub use redis::{REPLICAS_FLAG, size_problem};
+pub use values::as_typed;
 
 use super::messages::{NO_SUCH_PRODUCT, fill};
 use crate::knob::Problem;

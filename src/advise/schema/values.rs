@@ -74,6 +74,12 @@ pub fn letters(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
 
+/// Returns a key as a user types it. Flags are matched with one dash, but most programs need two.
+pub fn as_typed(key: &str) -> String {
+    let dash = if key.starts_with('-') && !key.starts_with("-D") && !key.starts_with("--") { "-" } else { "" };
+    format!("{dash}{key}")
+}
+
 pub fn is_misspelling(name: &str, key: &str) -> bool {
     key.len() > 4 * MAX_TYPOS
         && name.len().abs_diff(key.len()) <= MAX_TYPOS

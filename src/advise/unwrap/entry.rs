@@ -43,9 +43,10 @@ impl Entry {
         self.path.last().map_or("", String::as_str)
     }
 
-    /// Whether the value depends on a variable or template that the input does not define.
+    /// Whether the value depends on a variable or template that the input does not define, on a command's output, or on
+    /// an argument of `printf`.
     pub fn is_unresolved(&self) -> bool {
-        self.value.contains(UNRESOLVED) || self.value.contains('$')
+        self.value.contains(UNRESOLVED) || self.value.contains('$') || self.value.starts_with(['`', '%'])
     }
 }
 

@@ -48,6 +48,14 @@ impl File {
         Self { skipped: true, ..Self::new(name, "") }
     }
 
+    pub(super) fn text(&self) -> &str {
+        &self.text
+    }
+
+    pub(super) fn with_text(&self, text: String) -> Self {
+        Self { name: self.name.clone(), text, skipped: self.skipped }
+    }
+
     /// Returns the name of the file that a template generates, or any other name as it is.
     pub(crate) fn rendered_name(name: &str) -> &str {
         let is_template = |(_, suffix): &(&str, &str)| TEMPLATE_SUFFIXES.split(' ').any(|known| known == *suffix);

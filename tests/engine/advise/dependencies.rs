@@ -26,7 +26,7 @@ fn a_value_is_from_the_file_only_if_it_is_written_there_and_was_applied() {
     let opstree = include_str!("../../fixtures/configs/image-a.yaml");
     for (text, setting, value, source) in [
         ("gossip_lan { probe_interval = \"3s\" }", "probe_interval", "3s", File),
-        ("gossip_lan { probe_interval = \"soon\" }", "probe_interval", "1s", Assumed),
+        ("gossip_lan { gossip_interval = \"soon\" }", "gossip_interval", "200ms", Assumed),
         ("gossip_wan { gossip_nodes = 5 }", "suspicion_mult", "6", Assumed),
         ("consul agent -dev", "probe_interval", "100ms", Assumed),
         ("consul_version: 1.20.1\nconsul_node_role: server", "version", "1.20.1", File),

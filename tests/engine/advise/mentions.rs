@@ -31,7 +31,13 @@ fn every_key_of_every_product_is_reported_whatever_tool_sets_it() {
         let listed = read("", product.name).basis.depends_on;
         let keys = product.turnable().map(|(key, _)| key).filter(|key| listed.iter().any(|it| it.setting == *key));
         for (key, tool) in keys.flat_map(|key| tools.map(|tool| (key, tool))) {
-            let line = tool.replace("KEY", key);
+            // A decisive key needs a valid value, or the input is refused.
+            let value = match key {
+                "profile" => "wan",
+                "probe_interval" | "ProbeInterval" | "--cluster.probe-interval" => "7s",
+                _ => "7",
+            };
+            let line = tool.replace('7', value).replace("KEY", key);
             let config = read(&format!("#!/bin/sh\n{line}\n"), product.name);
             let name = key.rsplit('.').next().unwrap();
             let is_reported = config.reading.remarks.iter().any(|remark| remark.contains(name));

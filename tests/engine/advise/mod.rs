@@ -3,6 +3,7 @@
 
 #[cfg(feature = "cli")]
 mod command_line;
+mod decisive;
 mod dependencies;
 mod installations;
 mod mentions;

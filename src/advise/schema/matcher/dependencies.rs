@@ -4,12 +4,21 @@ use super::{Matcher, knob_of};
 use crate::advise::messages::{self, fill};
 use crate::advise::schema::product::{Key, Role};
 use crate::advise::schema::reading::{Fate, GOSSIP_SWITCH};
-use crate::advise::unwrap::Version;
-use crate::knob::parse_duration;
+use crate::advise::schema::values::{boolean, go_duration};
+use crate::advise::unwrap::{Entry, Version};
+use crate::knob::{Kind, parse_duration};
 use serde::Serialize;
 
-/// The settings that largely decide how soon a crash is detected.
-const DECISIVE: [&str; 4] = ["probe-interval", "suspicion-mult", "node-timeout", "phi-convict-threshold"];
+/// The settings that largely decide how soon a crash is detected, or whether a replica takes over.
+pub const DECISIVE: [&str; 7] = [
+    "probe-interval",
+    "suspicion-mult",
+    "profile",
+    "node-timeout",
+    "replicas",
+    "phi-convict-threshold",
+    "heartbeat-timeout",
+];
 
 /// Where the value of a setting comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -46,6 +55,18 @@ impl Dependency {
         Self { setting: setting.to_string(), value: value.to_string(), source, why: None, decisive: false }
     }
 
+    /// Whether `other` has the same value, even if it is spelled differently, as `1s` and `1000ms` are.
+    pub(crate) fn has_value_of(&self, other: &Self) -> bool {
+        fn same<T: PartialEq>(values: [&str; 2], parse: fn(&str) -> Option<T>) -> bool {
+            parse(values[0]).is_some_and(|first| Some(first) == parse(values[1]))
+        }
+        let values = [self.value.as_str(), other.value.as_str()];
+        self.value == other.value
+            || same(values, go_duration)
+            || same(values, boolean)
+            || same(values, |text| text.parse::<f64>().ok())
+    }
+
     pub(crate) fn because(self, why: &str) -> Self {
         Self { why: Some(why.to_string()), ..self }
     }
@@ -64,6 +85,10 @@ impl Matcher<'_> {
 
     /// Records that gossip requires `setting` to be `value`. It counts as assumed unless `is_written` and gossip is on.
     pub fn require(&mut self, setting: &str, value: &str, is_written: bool) {
+        let has_value = |entry: &&Entry| !entry.value.is_empty() && !entry.is_unresolved();
+        if boolean(value).is_some() && self.switch(setting).is_none() && self.find(setting).iter().any(has_value) {
+            self.refuse(setting, &fill(messages::OUT_OF_RANGE, &[&Kind::Switch.to_string()]));
+        }
         self.depend(Dependency::new(setting, value, is_written && self.off.is_none()).decisive());
     }
 
@@ -86,7 +111,7 @@ impl Matcher<'_> {
                 let default = Dependency::new(key.name, &self.default_value(key, knob), false);
                 self.depend(if self.locked.contains(knob) { default.because(messages::LOCKED) } else { default });
             }
-            if DECISIVE.contains(&knob) || key.name == "profile" {
+            if DECISIVE.contains(&knob) {
                 self.depends_on.iter_mut().filter(|it| it.setting == key.name).for_each(|it| it.decisive = true);
             }
         }
