@@ -3,6 +3,8 @@
 mod conditions;
 #[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub(crate) mod corrections;
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
+pub(crate) mod default_write;
 mod error;
 mod experiment;
 mod failure;
@@ -34,6 +36,7 @@ use crate::sim::command::{Timed, growth};
 use crate::sim::{self, Simulation, clock, machine, network};
 #[cfg(feature = "cli")]
 use crate::time::Instant;
+use crate::topology::Shape;
 use family::Family;
 
 /// Every protocol, in the order of the menu. Prefer [`Registry::builtin`]: a crate that reads this constant compiles
@@ -43,7 +46,10 @@ pub const REGISTRY: &[Entry] = &[
     Entry::shared_except_trials::<anti_entropy::AntiEntropy>().with_category(Category::Spread),
     Entry::shared_except_trials::<mail::Mail>().with_category(Category::Spread),
     Entry::shared_except_trials::<central::Central>().with_category(Category::Spread),
-    Entry::shared_except_trials::<push_sum::PushSum>().with_category(Category::Spread),
+    Entry {
+        default_write: Some(push_sum::DEFAULT_WRITE),
+        ..Entry::shared_except_trials::<push_sum::PushSum>().with_category(Category::Spread)
+    },
     Entry::of::<heartbeat::Heartbeat>().with_category(Category::Detect),
     Entry::shared::<heartbeats::Heartbeats>().with_category(Category::Detect),
     Entry::of::<swim::Swim>().with_category(Category::Detect).with_default_nodes(6),
@@ -123,6 +129,9 @@ pub struct Entry {
     pub can_add_nodes: bool,
     /// See [`Protocol::ROLLING_RESTART`].
     pub rolling_restart: Option<RollingRestart>,
+    /// The timed command that gives a measured run its update, if that is not an `inject`.
+    #[cfg_attr(not(any(feature = "cli", target_arch = "wasm32")), expect(dead_code))]
+    default_write: Option<&'static str>,
     zero_meaning: fn(&Settings, &str) -> Option<Zero>,
     check: fn(&Setup) -> Result<(), Problems>,
     begin: fn(&Setup) -> Result<Box<dyn Engine>, Problems>,
@@ -152,6 +161,7 @@ impl Entry {
             topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,
             rolling_restart: P::ROLLING_RESTART,
+            default_write: None,
             zero_meaning: P::zero_meaning,
             check,
             begin: begin_recorded::<P>,
@@ -247,12 +257,34 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
     problems.extend(sim::check_clock(&settings).err());
     match P::new(&settings) {
         Ok(protocol) => {
+            problems.extend(check_topology(protocol.topology_use(), info.label, &settings).err());
             sim::command::aliases::resolve(&mut commands, &protocol.deeds());
             problems.extend(growth::check_all(&protocol, &settings, &commands));
         }
         Err(problem) => problems.push(problem),
     }
     if problems.is_empty() { Ok((settings, commands)) } else { Err(problems) }
+}
+
+/// Returns an error if nobody could tell which nodes have the updates that `setup` injects.
+pub(crate) fn check_measurable(setup: &Setup) -> Result<(), Problem> {
+    if setup.has_inject() { check_readable(setup) } else { Ok(()) }
+}
+
+/// Returns an error if the nodes of `setup` run a program that keeps its updates where the simulator cannot see them.
+#[cfg_attr(not(feature = "python"), expect(unused_variables))]
+pub(crate) fn check_readable(setup: &Setup) -> Result<(), Problem> {
+    #[cfg(feature = "python")]
+    program::known::check(setup)?;
+    Ok(())
+}
+
+fn check_topology(topology: TopologyUse, label: &str, settings: &Settings) -> Result<(), Problem> {
+    if topology == TopologyUse::Used || settings.shape == Shape::Mesh {
+        return Ok(());
+    }
+    let message = format!("{label} requires the mesh topology, because its nodes contact each other directly.");
+    Err(Problem::new("topology", message))
 }
 
 fn begin_recorded<P: Protocol>(setup: &Setup) -> Result<Box<dyn Engine>, Problems> {

@@ -70,6 +70,10 @@ impl Shape {
         let mut words = canonical_name(text).split_whitespace();
         let name = words.next().unwrap_or("");
         let shape = match name {
+            "mesh" if words.clone().next() == Some(node_names::KEYWORD) => {
+                words.by_ref().skip(1).try_for_each(|word| node_names::decode(word).map(drop))?;
+                Shape::Mesh
+            }
             "mesh" => Shape::Mesh,
             "ring" => Shape::Ring,
             "line" => Shape::Line,

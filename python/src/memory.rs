@@ -140,6 +140,11 @@ impl Memory {
         self.globals.get(variable).filter(|value| !matches!(value, Value::Unset))
     }
 
+    pub(crate) fn dict_len(&self, dict: &Value) -> Option<usize> {
+        let Some(Object::Dict(entries)) = self.object(&self.unwrapped(dict)) else { return None };
+        Some(entries.iter().count())
+    }
+
     pub(crate) fn numbers(&self, dict: &Value, each: &mut dyn FnMut(&str, i64)) {
         let Some(Object::Dict(entries)) = self.object(&self.unwrapped(dict)) else { return };
         for (key, value) in entries.iter() {

@@ -10,34 +10,15 @@ use crate::lab::metrics::Scale;
 use crate::lab::{self, Plan, Until};
 use crate::observe::{Observer, Occasion};
 use crate::protocol::NodeId;
-use crate::protocols::program::{self, Program};
+use crate::protocols::program::Program;
 use crate::registry::Registry;
 use crate::registry::{self, Problems};
 use crate::settings::Setup;
 use crate::sim::Simulation;
-use crate::sim::command::Timed;
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-
-/// How long a program without writes runs after the last command: it has no update to wait for.
-const TIME_WITHOUT_WRITES: Duration = Duration::from_secs(60);
-
-/// Returns `false` for a program that has no `on_write`, such as one for the challenges `members` and `push-sum`.
-pub fn takes_writes(setup: &Setup) -> bool {
-    setup.protocol != "program" || !program::read(&setup.program).is_ok_and(|code| code.defines("on_write").is_none())
-}
-
-/// Returns the default end time for a program without `on_write`, or `None` for any other setup.
-pub fn default_end(setup: &Setup, cap: Option<Duration>) -> Option<Until> {
-    if takes_writes(setup) {
-        return None;
-    }
-    let last_command = setup.commands.iter().flat_map(|text| Timed::parse(text)).map(|timed| timed.at).max();
-    let end = last_command.unwrap_or_default() + TIME_WITHOUT_WRITES;
-    Some(Until::Time(cap.map_or(end, |cap| end.min(Instant::ZERO + cap))))
-}
 
 /// The first error of a run in which the program crashed.
 #[derive(Clone, Serialize)]

@@ -178,23 +178,6 @@ pub fn note_competing_writes(setup: &Setup) {
     }
 }
 
-/// Prints a note that the default `inject` changes push-sum's average, unless a command sets node 1's reading anyway.
-pub fn note_changed_average(setup: &Setup) {
-    let sets_reading = |timed: Timed| match timed.command {
-        Command::Own(own) if own.deed == "read" => match own.nodes {
-            Selection::Numbers(ranges) => ranges.iter().any(|(first, _)| *first == 1),
-            other => other == Selection::All,
-        },
-        _ => false,
-    };
-    if !setup.commands.iter().flat_map(|text| Timed::parse(text)).any(sets_reading) {
-        note(
-            "In push-sum, the default “inject 1” gives node 1 a random reading, which changes the average. \
-             To keep its reading, add --at \"0s read 1 1\".",
-        );
-    }
-}
-
 fn is_one_node(nodes: &Selection) -> bool {
     match nodes {
         Selection::Numbers(ranges) => matches!(ranges[..], [(first, last)] if first == last),

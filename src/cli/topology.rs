@@ -3,12 +3,8 @@
 use super::input;
 use super::output::note;
 use crate::knob::Problem;
-use crate::protocol::TopologyUse;
-use crate::registry::Registry;
-use crate::settings::Setup;
 use crate::topology::Shape;
 use crate::topology::edge_list::{self, EdgeList};
-use std::collections::BTreeSet;
 use std::path::Path;
 
 /// The maximum length of a topology's text in human-readable output. JSON and CSV have longer neighbor lists in full.
@@ -41,15 +37,4 @@ pub fn read(file: &str, nodes: Option<&str>) -> Result<EdgeList, Problem> {
 /// Returns the text to show for a topology in a heading.
 pub fn label(topology: &str) -> &str {
     if topology.len() > MAX_SHOWN_BYTES { "custom graph" } else { topology }
-}
-
-/// Prints a note for each protocol that is given a topology and ignores it.
-pub fn note_ignored<'a>(registry: &Registry, setups: impl IntoIterator<Item = &'a Setup>) {
-    let is_ignored = |setup: &&Setup| {
-        registry.find(&setup.protocol).is_ok_and(|entry| entry.topology == TopologyUse::Ignored)
-            && Shape::parse(&setup.topology).is_ok_and(|shape| shape != Shape::Mesh)
-    };
-    for protocol in BTreeSet::from_iter(setups.into_iter().filter(is_ignored).map(|setup| &setup.protocol)) {
-        note(format!("{protocol} ignores the topology: its nodes contact each other directly."));
-    }
 }

@@ -60,9 +60,7 @@ impl Info {
 pub enum TopologyUse {
     /// Nodes choose their peers among their neighbors.
     Used,
-    /// Nodes contact one another regardless of the topology.
-    Ignored,
-    /// The setup is rejected.
+    /// Nodes contact one another directly, so a setup with another topology is rejected.
     Refused,
 }
 

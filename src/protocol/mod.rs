@@ -182,7 +182,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     // Settings and commands
 
-    /// Whether the protocol uses, ignores or rejects topologies other than the full mesh.
+    /// Whether the protocol uses or rejects topologies other than the full mesh.
     const TOPOLOGY: TopologyUse = TopologyUse::Used;
 
     /// Returns [`TOPOLOGY`](Self::TOPOLOGY). Override it only if that depends on the run.

@@ -83,7 +83,7 @@ impl Protocol for Central {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "interval"];
-    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

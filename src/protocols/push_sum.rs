@@ -68,6 +68,9 @@ const STILL: u32 = 3;
 /// Bytes of a message on the wire: the sum, the weight and the count of new readings.
 const BYTES: u32 = 20;
 
+/// A command that starts a convergence to measure without changing the average: node 1's reading is 1 already.
+pub(crate) const DEFAULT_WRITE: &str = "0ms read 1 1";
+
 const READ: Deed = Deed {
     name: "read",
     label: "Set reading",
@@ -148,9 +151,9 @@ impl Protocol for PushSum {
 
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         let message = match order {
-            Order::Do(request) if request.words.iter().all(|word| word.parse::<u32>().is_ok()) => return Ok(()),
+            Order::Do(request) if request.words.iter().all(|word| parse_reading(word).is_some()) => return Ok(()),
             Order::Inject => return Ok(()),
-            Order::Do(_) => "Expected a nonnegative integer, as in “read 3 500”.",
+            Order::Do(_) => "Expected an integer, as in “read 3 500”.",
             Order::Tell(_) | Order::Remove => "Push-sum averages numbers. Use read, or inject without a value.",
         };
         Err(Problem::new("command", message))
@@ -159,10 +162,10 @@ impl Protocol for PushSum {
     /// Replaces this node's reading, which starts a new convergence toward the average.
     fn order(&self, node: &mut Node, ctx: &mut Context<'_, Self>, order: Order<'_>) {
         let number = match order {
-            Order::Do(request) => request.words.first().and_then(|word| word.parse().ok()),
+            Order::Do(request) => request.words.first().and_then(|word| parse_reading(word)),
             _ => None,
         };
-        let reading = f64::from(number.unwrap_or_else(|| ctx.dice.below(1_000)));
+        let reading = number.unwrap_or_else(|| f64::from(ctx.dice.below(1_000)));
         node.sum += reading - node.reading;
         node.reading = reading;
         node.heard += 1;
@@ -221,6 +224,12 @@ impl Node {
         let held = std::mem::replace(&mut self.found, self.heard);
         ctx.note(Note::Learned { update: average(self.heard), held, from, means });
     }
+}
+
+/// Parses an integer whose magnitude fits in 32 bits.
+fn parse_reading(word: &str) -> Option<f64> {
+    let number: i64 = word.parse().ok()?;
+    u32::try_from(number.unsigned_abs()).is_ok().then_some(number as f64)
 }
 
 /// Returns the update that stands for the average after `readings` new readings. It has no single writer.

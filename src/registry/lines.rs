@@ -21,11 +21,13 @@ struct Statement<'a> {
 }
 
 impl Registry {
-    /// Like [`check`](Self::check), but also checks the branches, and starts each message with its line in `text`.
+    /// Like [`check`](Self::check), but also checks the branches and that a program is given exactly if it will run. Starts
+    /// each message with its line in `text`.
     ///
     /// `setup` is what [`scenario::read`] returned for `text`. It may have been changed since; a problem with a changed
     /// value gets no line.
     pub fn check_scenario(&self, text: &str, setup: &Setup) -> Result<(), SetupError> {
+        self.check_program(text, setup).map_err(|problem| vec![problem])?;
         if setup.branches.is_empty() && self.check(setup).is_ok() {
             return Ok(());
         }
@@ -41,6 +43,28 @@ impl Registry {
             None => problem,
         };
         if found.is_empty() { Ok(()) } else { Err(found.into_iter().map(with_line).collect::<Problems>().into()) }
+    }
+
+    fn check_program(&self, text: &str, setup: &Setup) -> Result<(), Problem> {
+        let protocol = &setup.protocol;
+        // An unknown protocol gets its own error.
+        if self.find(protocol).is_err() {
+            return Ok(());
+        }
+        if setup.has_unused_program() {
+            let place = scenario::program_lines(text).next().map(|line| format!("Line {line}: ")).unwrap_or_default();
+            let message =
+                format!("{place}“{protocol}” does not run programs. To run this one, use “protocol program”.");
+            return Err(Problem::new("program", message));
+        }
+        // A run of the starter can be saved without its text.
+        let is_saved_starter =
+            || scenario::is_saved(text) && scenario::read(text).is_ok_and(|saved| saved.protocol == "program");
+        if protocol == "program" && setup.program.trim().is_empty() && !is_saved_starter() {
+            let message = "No program was given. In a scenario, each of its lines starts with “|”.";
+            return Err(Problem::new("program", message));
+        }
+        Ok(())
     }
 }
 

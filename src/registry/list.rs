@@ -94,6 +94,7 @@ impl Registry {
         seeds: &mut dyn Iterator<Item = u32>,
         report: &mut dyn FnMut(u32, Outcome),
     ) -> Result<(), SetupError> {
+        super::check_measurable(setup)?;
         Ok((self.find(&setup.protocol)?.trials)(setup, plan, seeds, report)?)
     }
 

@@ -3,7 +3,9 @@
 //! Every stored run passes through here as it is opened, so the rest of the engine knows only one model of TCP and of
 //! each protocol.
 
+use super::command::negative;
 use crate::settings::Setup;
+use crate::topology::{Shape, node_names};
 
 /// What to tell the user about a run that was written for a model that no longer exists.
 pub const MODEL_CHANGED: &str = "This run was written for an older model of TCP, which has changed: loss and partitions \
@@ -14,6 +16,16 @@ const OLDEST_CURRENT_FORMAT: u32 = 6;
 
 /// The protocols whose results depended on the replaced models.
 const TCP_PROTOCOLS: [&str; 7] = ["swim", "serf", "consul", "cassandra", "redis", "dynamo", "riak"];
+
+/// The protocols that once accepted any topology, and ran as in a mesh.
+const IGNORED_TOPOLOGY: [&str; 5] = ["central", "redis", "dynamo", "cassandra", "riak"];
+
+/// The protocols whose `inject` takes no value.
+const INJECT_WITHOUT_VALUE: [&str; 3] = ["push-sum", "heartbeat", "heartbeats"];
+
+/// What to tell the user about a run that was saved with the program of an earlier run.
+pub const PROGRAM_DROPPED: &str =
+    "This run was saved with a program that its protocol does not run. The program was left out.";
 
 /// A setting that once selected a model.
 struct RetiredSetting {
@@ -51,9 +63,45 @@ pub fn is_retired(protocol: &str, name: &str, value: &str) -> bool {
     retired(protocol, name, value).is_some()
 }
 
-/// Removes the retired settings from a setup that was stored in this scenario format. Returns whether the run was
-/// written for a replaced model, so that its result may have changed.
+/// Returns whether earlier releases accepted a topology for `protocol`, and ignored it.
+pub fn once_ignored_topology(protocol: &str) -> bool {
+    IGNORED_TOPOLOGY.contains(&protocol)
+}
+
+/// Replaces an ignored topology with the mesh that the run has always had. The nodes keep their names.
+fn drop_ignored_topology(setup: &mut Setup) {
+    if !once_ignored_topology(&setup.protocol) || Shape::parse(&setup.topology).is_err() {
+        return;
+    }
+    setup.topology = match node_names::split(&setup.topology).1 {
+        "" => "mesh".into(),
+        names => format!("mesh {} {names}", node_names::KEYWORD),
+    };
+}
+
+/// Repairs what a release could save, but a person may no longer write. Returns whether a program was left out.
+pub fn migrate_saved(setup: &mut Setup) -> bool {
+    // These protocols would refuse the value in `inject 1 -5`, so it stays the range that it was.
+    if INJECT_WITHOUT_VALUE.contains(&setup.protocol.as_str()) {
+        let in_branches = setup.branches.iter_mut().flat_map(|branch| &mut branch.commands);
+        for timed in setup.commands.iter_mut().chain(in_branches) {
+            if let Some(("inject", range)) = negative::former_range(timed) {
+                *timed = range;
+            }
+        }
+    }
+    // The page kept the program when the user chose another protocol.
+    let has_unused_program = setup.has_unused_program();
+    if has_unused_program {
+        setup.program.clear();
+    }
+    has_unused_program
+}
+
+/// Removes the retired settings and an ignored topology from a setup that was stored in this scenario format. Returns
+/// whether the run was written for a replaced model, so that its result may have changed.
 pub fn migrate(setup: &mut Setup, format: u32) -> bool {
+    drop_ignored_topology(setup);
     let mut had_replaced_model = format < OLDEST_CURRENT_FORMAT;
     setup.knobs.retain(|name, value| {
         let Some(setting) = retired(&setup.protocol, name, value) else { return true };

@@ -10,7 +10,7 @@
 use crate::knob::Problem;
 use crate::text::escape_controls;
 
-pub(super) const KEYWORD: &str = "names";
+pub(crate) const KEYWORD: &str = "names";
 
 /// Returns a topology's shape, and the encoded names that follow it.
 pub fn split(topology: &str) -> (&str, &str) {

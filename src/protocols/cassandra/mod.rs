@@ -216,7 +216,7 @@ impl Protocol for Cassandra {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = knobs::MAIN_SETTINGS;
-    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

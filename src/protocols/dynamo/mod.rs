@@ -175,7 +175,7 @@ impl Protocol for Dynamo {
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n", "r", "w", "loss", "hinted-handoff", "read-repair"];
     // With the default of 10 s, anti-entropy often repairs a restarted replica before its hint arrives.
     const PRESET: &'static [(&'static str, &'static str)] = &[("retry-interval", "1s")];
-    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

@@ -15,6 +15,7 @@
 
 pub(crate) mod budget;
 mod ids;
+pub(crate) mod known;
 pub(crate) mod monitor;
 mod port;
 mod portable;

@@ -204,7 +204,7 @@ impl Protocol for Redis {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "replicas", "node-timeout", "loss"];
-    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

@@ -173,7 +173,7 @@ impl Protocol for Riak {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n-val", "r", "w", "loss", "handoff-outbound"];
-    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

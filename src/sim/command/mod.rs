@@ -15,12 +15,12 @@
 //! Any other name is a protocol-specific command ([`Deed`](crate::protocol::Deed)), such as `join 5-8 via 1`.
 
 pub(crate) mod aliases;
-pub(crate) mod ambiguity;
 pub(super) mod apply_command;
 pub(super) mod control;
 pub(crate) mod dropping;
 pub(crate) mod growth;
 pub(crate) mod link_commands;
+pub(crate) mod negative;
 mod selection;
 
 use crate::knob::{Latency, Problem, nearest, parse_duration, parse_latency};
@@ -334,6 +334,9 @@ impl Command {
     }
 
     fn read_news(rest: &str) -> Option<Self> {
+        if let Some((nodes, value)) = negative::split("inject", rest) {
+            return Some(Self::Inject(nodes, Some(value.into())));
+        }
         if let Some(nodes) = Selection::parse(rest) {
             return Some(Self::Inject(nodes, None));
         }
@@ -393,7 +396,7 @@ impl Command {
 
 impl Own {
     fn parse(name: &str, rest: &str) -> Option<Self> {
-        let (nodes, rest) = first_selection(rest)?;
+        let (nodes, rest) = negative::split(name, rest).or_else(|| first_selection(rest))?;
         let prepositions = ["at", "via"].into_iter();
         let preposition = prepositions
             .filter_map(|preposition| Some((preposition, rest.strip_prefix(preposition)?.strip_prefix(' ')?)))

@@ -4,6 +4,8 @@ use super::Lab;
 use gossip_workshop::grade::challenges;
 
 const TYPO: &str = include_str!("../../fixtures/cases/programs/wrong-typo-a.py");
+const WITHOUT_KNOWN: &str = include_str!("../../fixtures/cases/inputs/missing-known-called-stuck.py");
+const NEEDS_KNOWN: &str = "needs a global dict named known that maps keys to numbers.";
 
 fn scenario(statements: &str, program: &str) -> String {
     statements.replace("; ", "\n") + &program.lines().flat_map(|line| ["\n| ", line]).collect::<String>()
@@ -67,7 +69,7 @@ fn a_cluster_without_live_nodes_has_not_converged() {
 
 #[test]
 #[ignore = "slow"]
-fn an_empty_or_unused_program_is_pointed_out() {
+fn an_empty_or_unused_program_is_refused() {
     let lab = Lab::new("unused");
     let program = lab.read("my_node.py");
     lab.write("blank.py", " \n\t\n");
@@ -76,19 +78,67 @@ fn an_empty_or_unused_program_is_pointed_out() {
         lab.refuses(&format!("{task} --program blank.py"), "blank.py is empty");
         lab.refuses(&format!("{task} --protocol swim --program my_node.py"), "does not run programs");
     }
-    lab.write("plain.gossip", scenario("gossip 8; at 1s inject 1", ""));
+    lab.write("named.gossip", include_str!("../../fixtures/cases/inputs/program-ignored.gossip"));
+    lab.write("rumor.gossip", include_str!("../../fixtures/cases/inputs/program-ignored-2.gossip"));
+    lab.write("empty.gossip", scenario("gossip 8; protocol program", " "));
     for task in ["run --scenario", "sweep --runs 1 --scenario", "replay"] {
-        let (out, err) = lab.exits(0, &format!("{task} unnamed.gossip"));
-        assert!(err.contains("Line 3: The program is ignored") && err.contains("use “protocol program”"), "{err}");
-        assert_eq!(out.lines().next(), lab.exits(0, &format!("{task} plain.gossip")).0.lines().next());
+        lab.refuses(&format!("{task} named.gossip"), "no function on_message");
+        lab.refuses(&format!("{task} rumor.gossip"), "Line 3: “rumor” does not run programs");
+        lab.refuses(&format!("{task} empty.gossip"), "No program was given");
     }
-    assert_eq!(lab.exits(0, "run --scenario unnamed.gossip --protocol program").1, "");
-    for (text, note) in [
-        (scenario("gossip 8; protocol mail", &program), "because the protocol is “mail”"),
-        (scenario("gossip 8; protocol program", " "), "built-in starter"),
+    lab.refuses("run program", "Name its file with --program");
+    for line in ["run unnamed.gossip --protocol program", "run empty.gossip --at '1s inject 1' --program my_node.py"] {
+        assert_eq!(lab.exits(0, line).1, "", "{line}");
+    }
+}
+
+/// The digests are from release 0.2.12.
+#[test]
+fn a_saved_run_opens_whatever_its_program() {
+    let lab = Lab::new("saved-programs");
+    for (protocol, program, digest) in [
+        ("program", "", "4d4a8b38b5aeef66"),
+        ("rumor", "x = 1", "91e4313a93754a4a"),
+        ("program", WITHOUT_KNOWN, "1cae7af1d702bf06"),
     ] {
-        lab.write("saved.gossip", text);
-        assert!(lab.exits(0, "replay saved.gossip").1.contains(note), "{note}");
+        let text = scenario(&format!("gossip 8; protocol {protocol}; at 1s inject 1"), program);
+        lab.write("saved.gossip", format!("{text}\n# stands at 10000000 us, digest {digest}\n"));
+        let (out, err) = lab.exits(0, "replay saved.gossip");
+        assert!(out.contains("matches the saved run"), "{out}");
+        assert_eq!(err.contains("The program was left out"), protocol == "rumor", "{err}");
+        assert_eq!(out.contains(NEEDS_KNOWN), program == WITHOUT_KNOWN, "{out}");
+    }
+}
+
+#[test]
+fn a_program_whose_known_cannot_be_read_is_told_so() {
+    let lab = Lab::new("unreadable-known");
+    let node = |known: &str, write: &str, receive: &str| {
+        format!(
+            "from collections import defaultdict\nknown = {known}\n\
+             def on_write(key, value):\n    {write}\n    send(2, {{key: value}})\n\
+             def on_message(sender, message):\n    global known\n    {receive}\n"
+        )
+    };
+    for program in [
+        WITHOUT_KNOWN.to_string(),
+        node("set()", "known.add(key)", "pass"),
+        node("{}", "known[key] = str(value)", "pass"),
+        node("{}", "known[key] = value", "known = list(message)"),
+    ] {
+        lab.write("node.py", program);
+        for task in ["run", "sweep --runs 1", "what-if --at '0s inject 1' --change loss=10%"] {
+            lab.refuses(&format!("{task} node.py -n 4"), NEEDS_KNOWN);
+        }
+    }
+    // Two of the four nodes store the update, or only node 2, or none.
+    for (program, residue) in [
+        (node("defaultdict(int)", "known[key] = value", "known.update(message)"), 0.5),
+        (node("{}", "pass", "known.update(message)"), 0.75),
+        (node("defaultdict(int)", "pass", "pass"), 1.0),
+    ] {
+        lab.write("node.py", program);
+        assert_eq!(lab.json("run node.py -n 4 --until 5s")["residue"], residue);
     }
 }
 

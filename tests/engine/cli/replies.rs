@@ -70,15 +70,18 @@ fn a_small_average_keeps_its_digits() {
 
 /// Node i starts with the value i, so the average of ten nodes is 5.5.
 #[test]
-fn the_default_inject_is_pointed_out_if_it_changes_the_average() {
-    let lab = Lab::new("changed-average");
+fn push_sum_gets_no_inject_that_would_change_its_average() {
+    let lab = Lab::new("unchanged-average");
     assert!(replay(&lab, "protocol push-sum; nodes 10").contains("average, 5.50"));
-    for line in ["run case.gossip", "run push-sum --at '1s read 2 7'", "sweep rumor,push-sum --runs 1"] {
-        assert!(lab.exits(0, line).1.contains("changes the average"), "{line}");
+    for (line, average) in
+        [("run case.gossip", "5.50"), ("run push-sum -n 4", "2.50"), ("run push-sum -n 4 --at '1s read 2 8'", "4.00")]
+    {
+        let (out, err) = lab.exits(0, line);
+        assert!(out.contains(&format!("average, {average}")) && err.is_empty(), "{out}{err}");
     }
-    let (out, err) = lab.exits(0, "run push-sum -n 10 --at '0s read 1 1'");
-    assert!(out.contains("average, 5.50") && err.is_empty(), "{out}{err}");
-    assert_eq!(lab.exits(0, "run push-sum --at '1s inject 2'").1, "");
+    let sweep = lab.json("sweep rumor,push-sum --runs 1");
+    assert_eq!([&sweep[0]["commands"][0], &sweep[1]["commands"][0]], ["0ms inject 1", "0ms read 1 1"]);
+    assert_eq!(sweep[1]["rounds_to_all"]["count"], 1);
 }
 
 /// A real agent discards earlier events by default: see `ReplayOnJoin` and `eventMinTime` in hashicorp/serf.

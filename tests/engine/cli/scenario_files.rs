@@ -111,24 +111,39 @@ fn a_recording_replays_to_its_end_and_may_be_large() {
 }
 
 #[test]
-fn a_negative_value_that_is_read_as_a_range_gets_a_warning() {
+fn a_negative_number_after_the_nodes_is_the_value() {
     let lab = Lab::new("negative-value");
-    let warning = "“read 1 -5” applies to nodes 1-5: “-5” is read as part of a range";
-    lab.write("spaced.gossip", "gossip 7; protocol push-sum; nodes 6; at 0s read 1 -5");
-    lab.write("range.gossip", "gossip 7; protocol push-sum; nodes 6; at 0s read 1-5");
-    for task in ["run", "replay", "sweep --runs 1 --scenario"] {
-        assert_eq!(lab.exits(0, &format!("{task} spaced.gossip")).1.matches(warning).count(), 1, "{task}");
+    // The readings are -5, 2, 3, 4, 5 and 6, and then -50 and 2.
+    for (flags, average) in [("-n 6 --at '0s read 1 -5'", "2.50"), ("-n 2 --at '0s read 1 -50'", "-24.00")] {
+        let (out, err) = lab.exits(0, &format!("run push-sum {flags}"));
+        assert!(out.contains(&format!("average, {average}")) && err.is_empty(), "{out}{err}");
     }
-    assert_eq!(lab.text("replay spaced.gossip").replace("1 -5", "1-5"), lab.text("replay range.gossip"));
-    lab.refuses("run spaced.gossip --nodes 4", warning);
+    let digest = |command: &str| lab.json(&format!("run --nodes 6 --until 5s --at '0s {command}'"))["digest"].clone();
+    for (spaced, meant) in [
+        ("inject 1 -5", "inject 1 \"-5\""),
+        ("inject 1, 2  -5", "inject 1,2 \"-5\""),
+        ("inject 1 - 5", "inject 1-5"),
+        ("inject 1 -2,5", "inject 1-2,5"),
+        ("inject 1 -5 pizza", "inject 1-5 pizza"),
+        ("kill 2 -5", "kill 2-5"),
+        ("crash 2 -5", "kill 2-5"),
+    ] {
+        assert_eq!(digest(spaced), digest(meant), "{spaced}");
+    }
+}
 
-    let notes = |command: &str| lab.exits(0, &format!("run --nodes 6 --until 1s --at '0s {command}'")).1;
-    for command in ["inject 1 -5", "inject 1, 2  -5", "inject 1 -2,5"] {
-        assert!(notes(command).contains("put it in quotes"), "{command}");
-    }
-    for command in ["inject 1-5", "inject 1 - 5", "inject 6 -5", "inject 1 \"-5\"", "kill 1 -5", "clock 1 -5s"] {
-        assert!(!notes(command).contains("range"), "{command}");
-    }
+/// In release 0.2.12, both commands gave nodes 1 to 5 a random reading, and this digest.
+#[test]
+fn a_saved_run_with_a_negative_value_is_corrected_or_keeps_its_range() {
+    let lab = Lab::new("saved-negative-value");
+    let replay = |command: &str| {
+        let saved = "# stands at 10000000 us, digest ac465851f28ef3e1";
+        lab.write("saved.gossip", format!("gossip 8; protocol push-sum; nodes 6; at 1s {command}\n{saved}\n"));
+        lab.exits(0, "replay saved.gossip")
+    };
+    assert!(replay("read 1 -5").1.contains("-5 is now the value"));
+    // Push-sum's `inject` takes no value.
+    assert!(replay("inject 1 -5").0.contains("matches the saved run"));
 }
 
 #[test]

@@ -66,14 +66,41 @@ fn a_run_is_called_endless_exactly_if_a_far_higher_cap_is_reached_too() {
 }
 
 #[test]
-fn a_system_that_ignores_the_topology_says_so() {
-    let lab = Lab::new("ignored-topology");
-    lab.write("ring.gossip", "gossip 6; protocol central; topology ring");
-    let says_so = |line: &str| lab.exits(0, line).1.contains("ignores the topology");
-    for line in ["run ring.gossip", "replay ring.gossip", "sweep central --runs 1 --topology mesh,ring"] {
-        assert!(says_so(line), "{line}");
+fn a_system_whose_nodes_contact_each_other_directly_refuses_a_topology() {
+    let lab = Lab::new("refused-topology");
+    for protocol in ["central", "swim", "serf", "consul", "redis", "dynamo", "cassandra", "riak"] {
+        lab.refuses(&format!("run {protocol} -n 12 --topology line"), "requires the mesh topology");
     }
-    assert!(!says_so("run central --topology full") && !says_so("run --topology ring"));
+    lab.refuses("sweep central --runs 1 --topology mesh,ring", "requires the mesh topology");
+    lab.exits(0, "run central --topology full");
+}
+
+/// The digests are from release 0.2.12.
+#[test]
+fn a_stored_run_with_an_ignored_topology_opens_as_a_mesh() {
+    let lab = Lab::new("ignored-topology");
+    for (statements, digest) in [
+        ("protocol cassandra; nodes 6; topology ring; at 1s inject 1", "4e1cba3bd6927615"),
+        (
+            "protocol central; nodes 3; topology lists 1:2 2:1,3 3:2 names Ann Bob Cy; at 1s inject 2",
+            "be6f9839be6b6fea",
+        ),
+    ] {
+        lab.write("stored.gossip", format!("gossip 8; {statements}"));
+        let (out, err) = lab.exits(0, "replay stored.gossip --until 10s");
+        assert!(out.lines().next().unwrap().contains("nodes, mesh, seed") && err.is_empty(), "{out}{err}");
+        assert!(out.ends_with(&format!("digest {digest}\n")), "{out}");
+    }
+    assert_eq!(lab.json("run stored.gossip --at '2s kill Cy'")["commands"][1], "2s kill 3");
+}
+
+#[test]
+fn a_stored_sweep_over_ignored_topologies_keeps_its_rows_apart() {
+    let lab = Lab::new("ignored-topologies");
+    lab.write("runs.csv", include_str!("../../fixtures/cases/inputs/ignored-topologies.csv"));
+    let summary = lab.json("summarize runs.csv");
+    let topologies: Vec<_> = summary.as_array().unwrap().iter().map(|cell| &cell["topology"]).collect();
+    assert_eq!(topologies, ["mesh", "ring"]);
 }
 
 #[test]

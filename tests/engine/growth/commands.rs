@@ -129,12 +129,16 @@ fn sweeps_and_what_if_run_the_grown_cluster() {
 fn each_protocol_declares_what_it_does_with_a_topology() {
     for entry in Registry::builtin().entries() {
         let digest = |shape| {
-            let text = format!("protocol {}; nodes 6; topology {shape}; at 0s inject 1", entry.info.name);
-            registry::BUILTIN.check(&setup(&text)).ok().map(|()| run(&text, 10).digest())
+            // Reading a scenario would drop a topology that an earlier release ignored.
+            let mut setup = setup(&format!("protocol {}; nodes 6; at 0s inject 1", entry.info.name));
+            setup.topology = String::from(shape);
+            let mut run = registry::BUILTIN.begin(&setup).ok()?;
+            run.seek(at(10));
+            Some(run.digest())
         };
         let found = match digest("line") {
             None => TopologyUse::Refused,
-            line if line == digest("mesh") => TopologyUse::Ignored,
+            line if line == digest("mesh") => panic!("{} accepts a topology and ignores it", entry.info.name),
             _ => TopologyUse::Used,
         };
         assert_eq!(entry.topology, found, "{}", entry.info.name);
