@@ -10,6 +10,7 @@ use crate::lab::summary::Summary;
 use crate::lab::what_if::Measured;
 use crate::lab::{self, Digest, Outcome, Plan, Until};
 use crate::protocol::NodeId;
+use crate::registry::default_write::default_end;
 use crate::settings::Setup;
 use crate::topology::edge_list;
 use js_sys::Float64Array;
@@ -85,8 +86,8 @@ fn trial_rows(mut setup: Setup, until: &str, first: u32, count: u32, is_ranked: 
     if !wrong.is_empty() {
         return Err(to_js(&wrong));
     }
-    setup.commands = lab::with_update(setup.commands);
-    let plan = Plan { until, cap: None, digest: Digest::Counters };
+    registry().add_default_write(&mut setup);
+    let plan = Plan { until: until.or_else(|| default_end(&setup, None)), cap: None, digest: Digest::Counters };
     let mut rows = Vec::with_capacity(count as usize * (METRICS.len() + 1));
     let mut crash = None;
     let mut ranking = is_ranked.then(|| registry().ranking(&setup));
@@ -150,7 +151,7 @@ pub fn check_varied(setting: &str, setups: JsValue) -> Result<(), JsValue> {
 #[wasm_bindgen]
 pub fn expected(setup: JsValue, until: &str, metric: &str) -> Result<JsValue, JsValue> {
     let mut setup = from_js(setup)?;
-    setup.commands = lab::with_update(setup.commands);
+    registry().add_default_write(&mut setup);
     let until = parse_until(until).map_err(|problem| refusal(&problem))?;
     let expected = forecast::expected(&setup, until, metric).map_err(|problems| to_js(&problems))?;
     Ok(to_js(&expected))

@@ -9,12 +9,13 @@ use super::preset::PresetArgs;
 use super::sweep_measures::MeasureArgs;
 use super::what_if::{self, WhatIf};
 use super::world::World;
-use super::{console, hints, shorthand, wildcards};
+use super::{hints, shorthand, wildcards};
 use crate::advise::PLACES;
 use crate::advise::products::PRODUCTS;
 use crate::knob::parse_duration;
 use crate::lab::{Digest, Plan, Until};
 use crate::registry::Registry;
+use crate::registry::default_write::default_end;
 use crate::settings::Setup;
 use crate::text::escape_controls;
 use crate::time::Duration;
@@ -345,6 +346,6 @@ fn parse_cap(text: &str) -> Result<Duration, String> {
 
 impl PlanArgs {
     pub fn plan(&self, setup: &Setup, digest: Digest) -> Plan {
-        Plan { until: self.until.or_else(|| console::default_end(setup, self.cap)), cap: self.cap, digest }
+        Plan { until: self.until.or_else(|| default_end(setup, self.cap)), cap: self.cap, digest }
     }
 }

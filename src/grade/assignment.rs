@@ -5,13 +5,11 @@ use super::run::Run;
 use super::{Challenge, Failure, Gap, Plan, Row, explain};
 use crate::protocols::program;
 use crate::registry::Problems;
-use crate::sim::command::ambiguity;
 use crate::sim::scenario;
 use crate::stepper::CallQuery;
 use crate::time::Instant;
 use crate::{dice, text};
 use serde::Serialize;
-use std::collections::BTreeSet;
 
 /// The seed that every program is graded with, unless the caller or the challenge file gives another.
 const DEFAULT_SEED: u32 = 7;
@@ -147,12 +145,9 @@ impl From<&Challenge> for Assignment {
 }
 
 impl Assignment {
-    /// Returns a warning for each test that an idle program passes in at least half of its runs, and for each
-    /// ambiguous command.
+    /// Returns a warning for each test that an idle program passes in at least half of its runs.
     pub fn warnings(&self) -> Vec<String> {
-        let plans = self.tests.iter().map(|test| test.fill(Plan::new(test.nodes, 0, IDLE_PROGRAM)));
-        let ambiguous: BTreeSet<_> = plans.flat_map(|plan| ambiguity::range_warnings(&plan.setup)).collect();
-        self.tests.iter().filter_map(Test::warning).chain(ambiguous).collect()
+        self.tests.iter().filter_map(Test::warning).collect()
     }
 }
 
