@@ -1893,7 +1893,7 @@ export type ProtocolDetails = {
   /** The protocol's group in the menu. */
   category: ProtocolCategory,
   /** How the protocol treats a topology other than the full mesh. */
-  topology: "used" | "ignored" | "refused",
+  topology: "used" | "refused",
   /** Whether the protocol supports `add-node`. */
   can_add_nodes: boolean,
   /**
