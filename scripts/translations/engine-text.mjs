@@ -21,7 +21,6 @@ export const INVALID_STATEMENTS = [
   'topology network',
   'at 1s repair 2',
   'at 1s kill 9',
-  'at 1s inject 1 -9',
   'at 1s kill zone 3',
   'at 1s remove 1',
   'at 1s set merge union',

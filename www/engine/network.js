@@ -44,10 +44,9 @@ export class NetworkReader {
   /** @param {import('./types.js').Workshop} engine */
   constructor(engine) {
     const { nodes, topology } = engine.setup();
-    const shape = shapeOf(topology);
     this.#engine = engine;
     this.#founders = Number(nodes);
-    this.#shape = shape !== 'mesh' && engine.protocol().topology === 'ignored' ? 'mesh' : shape;
+    this.#shape = shapeOf(topology);
   }
 
   /** Call this when the commands have changed: an added node may now have another contact. */
@@ -56,7 +55,7 @@ export class NetworkReader {
   }
 
   /**
-   * Returns a frame's fields. A full mesh has no `network` and no edges, nor has a system that ignores the topology.
+   * Returns a frame's fields. A full mesh has no `network` and no edges.
    * @param {number} count The nodes so far.
    * @returns {{ edges: number[][], network?: Network }}
    */

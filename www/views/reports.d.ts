@@ -118,8 +118,6 @@ export interface Graph extends Omit<Rust.Graph, 'vertices' | 'notes'> {
   network?: import('../engine/network.js').Network;
   /** The nodes' names from an edge list, from node 1. The view adds them. */
   names?: string[];
-  /** Set by the view if the system ignores the run's topology. */
-  isIgnored?: boolean;
 }
 
 export interface Vertex extends Omit<Rust.Vertex, 'status' | 'card'> {

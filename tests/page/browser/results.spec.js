@@ -31,19 +31,20 @@ test('a scenario error has its line and its identifiers in German @exhaustive', 
   await expect(page.getByText(`3: ${message}`)).toBeVisible();
 });
 
-test('a program that crashes says so, and an unused one is pointed out', async ({ page }) => {
+test('a program that crashes says so, and an unused one is refused', async ({ page }) => {
   await speedUpClock(page);
   await open(page, '', 'crash.gossip', `gossip 4\nprotocol program\nat 0s inject 1 pizza\n${TYPO}`);
   await expectCaption(page, /NameError/);
   await dropFile(page, 'unused.gossip', `gossip 4\n${TYPO}`);
-  await expect(page.getByText('Line 2: The program is ignored')).toBeVisible();
+  await expect(page.getByText('Line 2: “rumor” does not run programs')).toBeVisible();
 });
 
-test('a scenario warns of each negative value that is read as a range', async ({ page }) => {
-  await open(page, '', 'sum.gossip', 'gossip 7; protocol push-sum; nodes 6; at 0s read 1 -5; at 0s read 2 -3');
-  await expect(page.getByText(/applies to nodes 1-5.*applies to nodes 2-3/)).toBeVisible();
-  await dropFile(page, 'small.gossip', 'gossip 7; protocol push-sum; nodes 4; at 0s read 1 -6');
-  await expect(page.getByText(/applies to nodes 1-6/)).toBeVisible();
+test('a program whose known cannot be read is told so, and gets no count', async ({ page }) => {
+  const program = read('../../fixtures/cases/inputs/missing-known-called-stuck.py').replace(/^/gm, '| ');
+  await speedUpClock(page);
+  await open(page, '', 'heard.gossip', `gossip 8\nprotocol program\nat 0s inject 1\n${program}`);
+  await expectCaption(page, /Node 1 needs a global dict named known/);
+  await expect(page.locator('#status')).toHaveText(/^Node 1 needs a global dict named known[^;]*$/);
 });
 
 test('the editor lists the function that the page’s rules call', async ({ page }) => {

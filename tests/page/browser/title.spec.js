@@ -200,9 +200,8 @@ test('the menu adds a node, and the title counts it', async ({ page }) => {
   await expect(opener(page)).toHaveText('Push gossip · 7 nodes · line fanout 2 · latency 10ms–100ms · 1 more');
 });
 
-test('a system that ignores the topology says so, and offers no shapes', async ({ page }) => {
+test('a stored run with a topology that its system ignored opens as a mesh, and offers no shapes', async ({ page }) => {
   await openRun(page, 'protocol redis\nnodes 6\ntopology ring');
-  await expect(page.locator('#notice')).toContainText('Redis Cluster ignores the topology');
   await expect(opener(page)).toHaveText('Redis Cluster · 6 nodes');
   await opener(page).click();
   await expect(option(page, 'SWIM')).toBeVisible();

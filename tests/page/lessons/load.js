@@ -9,7 +9,7 @@ const api = {
   parse: glue.parse_scenario,
   check: glue.check,
   migrationNotice: glue.migrationNotice,
-  rangeWarning: glue.rangeWarning,
+  checkScenario: glue.checkScenario,
   rehearse: (script) => rehearse(glue, script),
 };
 const client = { ask: async (name, value) => api[name](value) };

@@ -160,15 +160,12 @@ test('the stage does not wait for a layout in progress, and slices give the same
   assert.deepEqual(forcePoints(...graph, 1), sliced);
 });
 
-test('zones, large trees and systems that ignore the topology stand as in a mesh', async () => {
+test('zones, large trees and stored runs with an ignored topology stand as in a mesh', () => {
   for (const run of ['nodes 12; set zones 3', 'nodes 301', 'protocol central; nodes 6', 'protocol redis; nodes 6']) {
     const scene = sceneOf(`${run}; topology tree`);
     assert.deepEqual(pointsOf(scene), pointsOf(sceneOf(run)), run);
     assert.equal(scene.drawn.has('link'), run.includes('zones'), run);
   }
-  const { markup } = await view(play('protocol central; topology ring', 0), { kind: 'topology' });
-  assert.match(markup, /ignores the topology/);
-  assert.doesNotMatch(markup, /data-edge/);
 });
 
 test('the Topology view orders the nodes as the stage does', async () => {

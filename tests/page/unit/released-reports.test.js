@@ -43,6 +43,8 @@ test('reports and exports keep the fields of release 5282aff', async () => {
     engine.seek(seconds * 1_000_000);
     expectFields({ questions: () => engine.questions(), story: () => engine.story() }, calls);
   }
+  // This export was removed with the guess that it warned of: see the changelog.
+  delete exports["rangeWarning('read 1 -5') !== undefined"];
   expectFields({ ...glue }, exports);
 });
 

@@ -104,14 +104,13 @@ function sampleOfMesh({ layout, vertices }) {
 }
 
 /**
- * Adds the stage's shape to a complete graph of neighbors, or removes its links if the system ignores them.
+ * Adds the stage's shape to a complete graph of neighbors.
  * @param {Graph} graph
- * @param {Pick<import('../../session/run.js').Run, 'shown' | 'protocol'> & { names?: string[] }} run
+ * @param {Pick<import('../../session/run.js').Run, 'shown'> & { names?: string[] }} run
  * @returns {Graph}
  */
-function withNetwork(graph, { shown, protocol, names }) {
+function withNetwork(graph, { shown, names }) {
   if (graph.name !== 'neighbors' || graph.layout === 'mesh') return graph;
-  if (protocol?.topology === 'ignored') return { ...graph, layout: 'ring', edges: [], isIgnored: true };
   return { ...graph, names, network: graph.vertices.length === shown.nodes ? shown.network : undefined };
 }
 
@@ -154,7 +153,6 @@ export const topologyView = {
     const sample = sampleOfMesh(graph);
     const edges = graph.edges.filter(({ from, to }) => !sample || from === sample.id || to === sample.id);
     const remarks = [
-      graph.isIgnored ? words.title.ignoresTopology(words.title.thisSystem) : '',
       sample ? say.fullMesh(sample.node) : '',
       graph.omitted > 0 ? say.notShown(graph.omitted) : '',
       editable ? say.editHint : '',

@@ -412,8 +412,6 @@ export default {
   'The Redis Cluster model supports up to # nodes, not #.':
     'Das Redis-Cluster-Modell unterstützt bis zu # Knoten, nicht #.',
   'Fanout must be from 1 to # with # nodes, not #.': 'Fanout: von 1 bis # bei # Knoten, nicht #.',
-  'SWIM requires the mesh topology, because every member must be able to contact every other.':
-    'Bei SWIM kennen sich alle Mitglieder: Es läuft nur auf der Topologie mesh.',
   'This protocol supports up to # nodes, because each node stores the full member list.':
     'Dieses Protokoll unterstützt bis zu # Knoten, weil jeder die ganze Mitgliederliste speichert.',
   "This must be at least 1ms, or 0ms to use the profile's value.":

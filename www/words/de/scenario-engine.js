@@ -5,14 +5,6 @@ export default {
   'Unknown setting “#”. Available settings: #.': 'Die Einstellung „#“ gibt es nicht. Verfügbar sind: #.',
   'Unknown protocol “#”. Available protocols: #.': 'Das Protokoll „#“ gibt es nicht. Verfügbar sind: #.',
   'There is no node #; nodes are numbered 1 to #.': 'Knoten # gibt es nicht; die Knoten haben die Nummern 1 bis #.',
-  '“#” applies to nodes #: “#” is read as part of a range, not as a value.':
-    '„#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert.',
-  '# “#” applies to nodes #: “#” is read as part of a range, not as a value.':
-    '# „#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert.',
-  '“#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
-    '„#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert. Als Wert muss es in Anführungszeichen stehen.',
-  '# “#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
-    '# „#“ gilt für die Knoten #: „#“ wird als Teil eines Bereichs gelesen, nicht als Wert. Als Wert muss es in Anführungszeichen stehen.',
   'There is no zone #; zones are numbered 1 to #.': 'Zone # gibt es nicht; die Zonen haben die Nummern 1 bis #.',
   'Invalid command “#”: nodes and zones are numbered from 1, as in “kill 1”.':
     'Ungültiger Befehl „#“: Knoten und Zonen werden ab 1 gezählt, wie in „kill 1“.',
@@ -21,7 +13,6 @@ export default {
     'Die Wartezeiten eines Rolling Restarts dürfen höchstens # betragen, nicht #.',
   'A branch needs a start time, such as “8s”, not “#”.': 'Ein Zweig braucht eine Startzeit wie „8s“, nicht „#“.',
   'Expected a name after “key”, as in “#”.': 'Nach „key“ wird ein Name erwartet, wie in „#“.',
-  'Expected a nonnegative integer, as in “#”.': 'Erwartet wird eine nichtnegative ganze Zahl, wie in „#“.',
   'The merge rule “#” does not support deletion; start a new run with counter, or-set or tombstones.':
     'Die Merge-Regel „#“ kennt kein Löschen; beginne einen neuen Lauf mit counter, or-set oder tombstones.',
   'This protocol does not support deletion.': 'Dieses Protokoll kennt kein Löschen.',
@@ -62,10 +53,6 @@ export default {
   'these are real nodes, and only a simulated cluster can grow on command':
     'Diese Knoten sind echt, und nur ein simulierter Cluster wächst auf Befehl',
   'Invalid line in the recording: “#”.': 'Ungültige Zeile in der Aufzeichnung: „#“.',
-  'The program is ignored, because the protocol is “#”. To run it, use “protocol program”.':
-    'Das Programm wird ignoriert, weil das Protokoll „#“ ist. Mit „protocol program“ läuft es.',
-  'No program was given, so the nodes run the built-in starter.':
-    'Es ist kein Programm angegeben, deshalb führen die Knoten das eingebaute Startprogramm aus.',
   'With seed #, the program crashed on node #: #': 'Mit Seed # ist das Programm auf Knoten # abgestürzt: #',
   'Nothing to delete. With tombstones, a node can delete only its own value.':
     'Nichts zu löschen. Mit Tombstones kann ein Knoten nur seinen eigenen Wert löschen.',

@@ -43,11 +43,8 @@ export const title = {
   }),
   /** @type {(settings: number) => string} */
   more: (settings) => `${settings} more`,
-  /** @type {(system: string) => string} */
-  ignoresTopology: (system) => `${system} ignores the topology: any node can contact any other.`,
   nowRounds: 'Nodes now send all at once, in synchronous rounds without latency, so that rounds are easy to count.',
   nowTimers: 'Each node now sends on its own timer, and messages take time.',
-  thisSystem: 'This system',
   /** @type {(result: string) => string} */
   previous: (result) => `Previous run: ${result}`,
   /** @type {(shape: string, rounds: string) => string} */

@@ -411,8 +411,6 @@ export default {
   'All-to-all heartbeats support up to # nodes, not #.': 'Los latidos a todos admiten hasta # nodos, no #.',
   'The Redis Cluster model supports up to # nodes, not #.': 'El modelo de Redis Cluster admite hasta # nodos, no #.',
   'Fanout must be from 1 to # with # nodes, not #.': 'Fanout: de 1 a # con # nodos, no #.',
-  'SWIM requires the mesh topology, because every member must be able to contact every other.':
-    'En SWIM todos los miembros se conocen: solo funciona con la topología mesh.',
   'This protocol supports up to # nodes, because each node stores the full member list.':
     'Este protocolo admite hasta # nodos, porque cada uno guarda la lista completa de miembros.',
   "This must be at least 1ms, or 0ms to use the profile's value.":

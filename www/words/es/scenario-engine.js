@@ -5,14 +5,6 @@ export default {
   'Unknown setting “#”. Available settings: #.': 'El ajuste «#» no existe. Ajustes disponibles: #.',
   'Unknown protocol “#”. Available protocols: #.': 'El protocolo «#» no existe. Protocolos disponibles: #.',
   'There is no node #; nodes are numbered 1 to #.': 'El nodo # no existe; los nodos van del 1 al #.',
-  '“#” applies to nodes #: “#” is read as part of a range, not as a value.':
-    '«#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor.',
-  '# “#” applies to nodes #: “#” is read as part of a range, not as a value.':
-    '# «#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor.',
-  '“#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
-    '«#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor. Como valor, debe ir entre comillas.',
-  '# “#” applies to nodes #: “#” is read as part of a range, not as a value. To inject it, put it in quotes.':
-    '# «#» se aplica a los nodos #: «#» se lee como parte de un rango, no como un valor. Como valor, debe ir entre comillas.',
   'There is no zone #; zones are numbered 1 to #.': 'La zona # no existe; las zonas van de la 1 a la #.',
   'Invalid command “#”: nodes and zones are numbered from 1, as in “kill 1”.':
     'Comando no válido «#»: los nodos y las zonas se numeran desde 1, como en «kill 1».',
@@ -21,7 +13,6 @@ export default {
     'Las esperas de un reinicio escalonado deben ser como máximo #, no #.',
   'A branch needs a start time, such as “8s”, not “#”.': 'Una rama necesita un tiempo de inicio, como «8s», no «#».',
   'Expected a name after “key”, as in “#”.': 'Se esperaba un nombre después de «key», como en «#».',
-  'Expected a nonnegative integer, as in “#”.': 'Se esperaba un entero no negativo, como en «#».',
   'The merge rule “#” does not support deletion; start a new run with counter, or-set or tombstones.':
     'La regla de fusión «#» no permite borrar; inicia otra ejecución con counter, or-set o tombstones.',
   'This protocol does not support deletion.': 'Este protocolo no permite borrar.',
@@ -62,10 +53,6 @@ export default {
   'these are real nodes, and only a simulated cluster can grow on command':
     'estos nodos son reales, y solo un clúster simulado crece con un comando',
   'Invalid line in the recording: “#”.': 'Línea no válida en la grabación: «#».',
-  'The program is ignored, because the protocol is “#”. To run it, use “protocol program”.':
-    'El programa se ignora porque el protocolo es «#». Para ejecutarlo, usa «protocol program».',
-  'No program was given, so the nodes run the built-in starter.':
-    'No se ha indicado ningún programa, así que los nodos ejecutan el programa inicial.',
   'With seed #, the program crashed on node #: #': 'Con la semilla #, el programa falló en el nodo #: #',
   'Nothing to delete. With tombstones, a node can delete only its own value.':
     'No hay nada que borrar. Con tombstones, un nodo solo puede borrar su propio valor.',
