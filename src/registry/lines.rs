@@ -21,8 +21,8 @@ struct Statement<'a> {
 }
 
 impl Registry {
-    /// Like [`check`](Self::check), but also checks the branches and that a program is given exactly if it will run. Starts
-    /// each message with its line in `text`.
+    /// Like [`check`](Self::check), but also checks the branches and that a program is given exactly if it will run.
+    /// Starts each message with its line in `text`.
     ///
     /// `setup` is what [`scenario::read`] returned for `text`. It may have been changed since; a problem with a changed
     /// value gets no line.
