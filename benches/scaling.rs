@@ -34,5 +34,5 @@ fn dynamo(nodes: u32) -> f64 {
 }
 
 fn setup(lines: &str) -> Setup {
-    scenario::read(&format!("gossip 6; {lines}")).expect("a valid scenario")
+    scenario::read(&format!("gossip 8; {lines}")).expect("a valid scenario")
 }

@@ -23,7 +23,11 @@ pub fn expand_all(paths: &mut Vec<PathBuf>) {
 /// Returns the existing paths that match `pattern`, in lexical order. Windows ignores case.
 pub fn find(pattern: &Path) -> Vec<PathBuf> {
     // Brackets are common in the names of folders, so they only match themselves.
-    let escaped = Pattern::escape(&pattern.to_string_lossy()).replace("[*]", "*").replace("[?]", "?");
+    let mut escaped = Pattern::escape(&pattern.to_string_lossy()).replace("[*]", "*").replace("[?]", "?");
+    // `glob` gives `**` a meaning of its own.
+    while escaped.contains("**") {
+        escaped = escaped.replace("**", "*");
+    }
     let options = MatchOptions { case_sensitive: !cfg!(windows), ..MatchOptions::new() };
     let matches = glob::glob_with(&escaped, options).into_iter().flatten().flatten();
     matches.filter(|path| !is_hidden(path, pattern)).collect()

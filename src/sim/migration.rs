@@ -8,14 +8,19 @@ use crate::settings::Setup;
 use crate::topology::{Shape, node_names};
 
 /// What to tell the user about a run that was written for a model that no longer exists.
-pub const MODEL_CHANGED: &str = "This run was written for an older model of TCP, which has changed: loss and partitions \
-    now delay TCP messages. To block only UDP, use “block-udp all”.";
+pub const MODEL_CHANGED: &str = "This run was written for an older model of TCP and of its protocol, so its results may \
+    differ now. Loss and partitions delay TCP messages; to block only UDP, use “block-udp all”.";
 
 /// The oldest scenario format whose runs were written for the current models.
 const OLDEST_CURRENT_FORMAT: u32 = 6;
 
-/// The protocols whose results depended on the replaced models.
+/// The built-in protocols that use TCP.
 const TCP_PROTOCOLS: [&str; 7] = ["swim", "serf", "consul", "cassandra", "redis", "dynamo", "riak"];
+
+/// The built-in protocols that send only datagrams. Any other may have depended on a replaced model, including one from
+/// another crate.
+const DATAGRAM_PROTOCOLS: [&str; 9] =
+    ["rumor", "anti-entropy", "mail", "central", "push-sum", "heartbeat", "heartbeats", "program", "recorded"];
 
 /// The protocols that once accepted any topology, and ran as in a mesh.
 const IGNORED_TOPOLOGY: [&str; 5] = ["central", "redis", "dynamo", "cassandra", "riak"];
@@ -50,8 +55,8 @@ pub fn uses_tcp(protocol: &str) -> bool {
     TCP_PROTOCOLS.contains(&protocol)
 }
 
-/// Returns the retired setting that `name` and `value` belong to. A protocol from another crate may have a setting of
-/// its own with the same name, which does not count.
+/// Returns the retired setting that `name` and `value` belong to. Every protocol had `tcp`, but in a protocol from
+/// another crate, `model` is a setting of its own.
 fn retired(protocol: &str, name: &str, value: &str) -> Option<&'static RetiredSetting> {
     let settings: &[_] = if uses_tcp(protocol) { &[TCP, MODEL] } else { &[TCP] };
     settings.iter().find(|setting| setting.name == name && setting.had(value.trim()))
@@ -108,7 +113,7 @@ pub fn migrate(setup: &mut Setup, format: u32) -> bool {
         had_replaced_model |= value.trim() != setting.current;
         false
     });
-    had_replaced_model && uses_tcp(&setup.protocol)
+    had_replaced_model && !DATAGRAM_PROTOCOLS.contains(&setup.protocol.as_str())
 }
 
 #[cfg(test)]
@@ -129,6 +134,7 @@ mod tests {
             ("gossip 5; protocol serf", true),
             ("gossip 8; protocol serf; set model early", true),
             ("gossip 8; protocol riak; set tcp resend", true),
+            ("gossip 8; protocol flood; set tcp ideal", true),
             ("gossip 6; protocol serf; set tcp full; set model measured", false),
             ("gossip 1; protocol rumor; set tcp ideal", false),
         ] {

@@ -66,8 +66,7 @@ pub struct Program {
     interval: Option<Duration>,
     nodes: u32,
     ids: Ids,
-    /// Records the run and enforces its budgets. Present only while the program is being graded. Grading catches no
-    /// panics, so unwind safety does not matter.
+    /// Records the run and enforces its budgets. Present only while the program is being graded.
     monitor: Option<Rc<RefCell<Monitor>>>,
     /// Records handler calls for the line-by-line debugger. Present only in the debugger's replay.
     tap: Option<Rc<RefCell<Tap>>>,

@@ -118,3 +118,24 @@ fn a_challenge_file_that_names_a_tcp_model_grades_as_without_it() {
     });
     assert_eq!(plain, migrated);
 }
+
+/// Release 0.2.12 gave this digest. At time zero, the models do not differ yet.
+#[test]
+fn a_run_that_was_saved_at_its_start_still_says_that_its_model_has_changed() {
+    let lab = Lab::new("old-start");
+    let run = "gossip 4; protocol redis; nodes 6; set node-timeout 5s; set loss 60%";
+    lab.write("old.gossip", format!("{run}\n# stands at 0 us, digest a7db53dfbcf748cc\n"));
+    assert!(lab.text("replay old.gossip").contains("matches the saved run"));
+    for command in ["run", "replay", "sweep --runs 1"] {
+        let (_, err) = lab.exits(0, &format!("{command} old.gossip --until 2s"));
+        assert_eq!(err.matches(MODEL_CHANGED).count(), 1, "{command}: {err}");
+    }
+}
+
+#[test]
+fn a_flag_for_a_removed_setting_says_to_leave_it_out() {
+    let lab = Lab::new("old-flags");
+    for flag in ["tcp=ideal", "tcp=full", "model=measured"] {
+        lab.refuses(&format!("run swim --set {flag}"), "has been removed");
+    }
+}

@@ -152,6 +152,6 @@ fn a_wildcard_skips_hidden_files_and_takes_brackets_literally() {
     lab.write("week [3].gossip", "gossip 8; nodes 7");
     lab.write("week 3.gossip", "gossip 8; nodes 8");
     lab.write("._week [3].gossip", "gossip 8; nodes 9");
-    assert_eq!(lab.json("run --scenario '*week [3].g*'")["nodes"], 7);
+    assert_eq!(lab.json("run --scenario '*week [3].g**'")["nodes"], 7);
     assert_eq!(lab.json("run --scenario './.*.gossip'")["nodes"], 9);
 }

@@ -49,7 +49,7 @@ test('a file without a digest says as it opens that its model has changed', asyn
   await expect(notice(page)).toBeHidden();
 });
 
-test('an old link says so in the page’s language if its digest differs, and else nothing', async ({ page }) => {
+test('an old link says so in the page’s language, even if its digest still matches', async ({ page }) => {
   const { cassandra_partition: hash } = JSON.parse(readReleased('782aa22/links.json'));
   await page.goto(`index.html?lang=de${hash}`);
   await expect(notice(page)).toContainText('älteres TCP-Modell');
@@ -61,7 +61,7 @@ test('an old link says so in the page’s language if its digest differs, and el
   await page.goto('about:blank');
   await page.goto(linkTo(text.replace('gossip 8', 'gossip 5')));
   await expectCaption(page, words.share.same);
-  await expect(notice(page)).toBeHidden();
+  await expect(notice(page)).toContainText(MODEL_CHANGED);
 });
 
 for (const [query, isReplaced] of [

@@ -13,7 +13,8 @@ for (const { what, link, followed, outcome, corrected } of await archived()) {
   if (!corrected) continue;
   test(`an old link to ${what} says that the model was corrected`, async () => {
     assert.notEqual(corrected.digest, outcome.digest);
-    assert.match(glue.corrections(await unpack(link)), /model was corrected|older model of TCP/);
+    const text = await unpack(link);
+    assert.match(glue.migrationNotice(text) ?? glue.corrections(text), /model was corrected|older model of TCP/);
   });
 }
 

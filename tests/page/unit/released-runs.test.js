@@ -37,9 +37,11 @@ for (const { name, text, hash } of [...SCENARIO_FILES, ...RUN_LINKS]) {
     const standing = standingOf(text);
     const { sentence } = app.notice;
     const isChanged = standing?.digest !== shared.digest;
-    assert.equal(MODEL_CHANGED.test(sentence), isChanged && glue.migrationNotice(text) !== undefined, sentence);
+    const isMigrated = glue.migrationNotice(text) !== undefined;
+    assert.equal(MODEL_CHANGED.test(sentence), isMigrated, sentence);
     if (!standing) return;
     assert.equal(shared.at, standing.at);
-    assert.equal(sentence.includes(words.share.editedOrOlder), isChanged, sentence);
+    assert.equal(sentence.includes(words.share.corrected), isChanged, sentence);
+    assert.equal(sentence.includes(words.share.editedOrOlder), isChanged && !isMigrated, sentence);
   });
 }

@@ -94,7 +94,7 @@ export class Mistakes {
    * a warning.
    * @param {number} line
    * @param {string} text
-   * @param {'add' | 'doubt'} [otherwise] What it is in any other lesson. A corrected model can change a stored one.
+   * @param {'add' | 'doubt'} [otherwise] The method that records it in a lesson that was not migrated.
    */
   mismatch(line, text, otherwise = 'doubt') {
     this[this.isMigrated ? 'warn' : otherwise](line, text);

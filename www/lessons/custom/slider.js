@@ -25,8 +25,8 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
   for (const { slider } of steps.slice(0, -1)) if (slider) mistakes.add(slider.line, errors.sliderStep);
   const last = steps.at(-1);
   if (!last?.slider) return undefined;
-  const { text, line } = last.slider;
-  const [setting, ...values] = text.split(/,?\s+/);
+  const { line } = last.slider;
+  const [setting, ...values] = wordsOfSlider(steps);
   const initial = setting === 'nodes' ? String(setup.nodes) : setup.knobs[setting];
   const slider = { setting, values, initial };
   if (last.options.length > 0) mistakes.add(line, errors.sliderStep);
@@ -58,3 +58,9 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
   else if (outcomes.size === 1) mistakes.warn(line, words.lessonWarnings.sliderSame(setting));
   return failures > 0 ? undefined : slider;
 }
+
+/**
+ * Returns the setting and the values of the last step's slider, or nothing if the step has none.
+ * @param {{ slider?: { text: string } }[]} steps
+ */
+export const wordsOfSlider = (steps) => steps.at(-1)?.slider?.text.split(/,?\s+/) ?? [];

@@ -25,7 +25,8 @@ export const recipe = (link) =>
  * Returns the settings that a protocol once had. Stored addresses name them, and the engine migrates them.
  * @param {string} protocol
  */
-const retiredSettings = (protocol) => (['swim', 'serf', 'consul', 'cassandra'].includes(protocol) ? ['model', 'tcp'] : ['tcp']);
+const retiredSettings = (protocol) =>
+  ['swim', 'serf', 'consul', 'cassandra'].includes(protocol) ? ['model', 'tcp'] : ['tcp'];
 
 /**
  * A run described in the address itself: `?protocol=swim&nodes=50&loss=10%`; null if there is none.

@@ -1,7 +1,7 @@
 /** Engine text about the models of real systems: their settings, messages and corrections. */
 export default {
-  'This run was written for an older model of TCP, which has changed: loss and partitions now delay TCP messages. To block only UDP, use “block-udp all”.':
-    'Dieser Lauf wurde für ein älteres TCP-Modell geschrieben, das sich geändert hat: Verlust und Partitionen verzögern jetzt TCP-Nachrichten. Um nur UDP zu sperren, nutze „block-udp all“.',
+  'This run was written for an older model of TCP and of its protocol, so its results may differ now. Loss and partitions delay TCP messages; to block only UDP, use “block-udp all”.':
+    'Dieser Lauf wurde für ein älteres TCP-Modell und ein älteres Modell seines Protokolls geschrieben, daher können seine Ergebnisse jetzt abweichen. Paketverlust und Partitionen verzögern TCP-Nachrichten; „block-udp all“ blockiert nur UDP.',
   'The model was corrected: a paused node now handles commands and closed connections only when it resumes.':
     'Das Modell wurde korrigiert: Ein angehaltener Knoten verarbeitet Befehle und geschlossene Verbindungen jetzt erst, wenn er weiterläuft.',
   'Can you coordinate a write?': 'Kannst du einen Schreibvorgang koordinieren?',

@@ -1,7 +1,7 @@
 /** Engine text about the models of real systems: their settings, messages and corrections. */
 export default {
-  'This run was written for an older model of TCP, which has changed: loss and partitions now delay TCP messages. To block only UDP, use “block-udp all”.':
-    'Esta ejecución se escribió para un modelo de TCP anterior, que ha cambiado: ahora las pérdidas y las particiones retrasan los mensajes TCP. Para bloquear solo UDP, usa «block-udp all».',
+  'This run was written for an older model of TCP and of its protocol, so its results may differ now. Loss and partitions delay TCP messages; to block only UDP, use “block-udp all”.':
+    'Esta ejecución se escribió para un modelo anterior de TCP y de su protocolo, así que sus resultados pueden ser distintos ahora. La pérdida y las particiones retrasan los mensajes TCP; para bloquear solo UDP, usa «block-udp all».',
   'The model was corrected: a paused node now handles commands and closed connections only when it resumes.':
     'Se corrigió el modelo: ahora un nodo en pausa solo atiende los comandos y los cierres de conexión al reanudarse.',
   'Can you coordinate a write?': '¿Puedes coordinar una escritura?',
