@@ -103,7 +103,6 @@ export const lab = {
     more: (commands) => `und ${count(commands)} mehr`,
     /** @type {(action: string) => string} */
     added: (action) => `Das Labor hat ${action} ergänzt, um etwas messen zu können.`,
-    impliedUpdate: 'Knoten 1 schreibt bei 0 s ein Update.',
   },
   actions: {
     inject: 'das Update',

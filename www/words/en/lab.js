@@ -149,7 +149,6 @@ export const lab = {
     more: (commands) => `and ${count(commands)} more`,
     /** @type {(action: string) => string} */
     added: (action) => `The Lab added ${action}, to have something to measure.`,
-    impliedUpdate: 'Node 1 writes an update at 0 s.',
   },
   /** By the engine's ids. */
   actions: /** @type {Record<string, string>} */ ({

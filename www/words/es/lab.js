@@ -107,7 +107,6 @@ export const lab = {
     more: (commands) => `y ${count(commands)} más`,
     /** @type {(action: string) => string} */
     added: (action) => `El Laboratorio añadió ${action} para tener algo que medir.`,
-    impliedUpdate: 'El nodo 1 escribe una actualización a los 0 s.',
   },
   actions: {
     inject: 'la actualización',
