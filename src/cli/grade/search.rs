@@ -1,4 +1,7 @@
 //! Finds the submissions in the files and folders that `grade` is given, including those that lack a program.
+//!
+//! Every `.py` file gets a row. So does anything without one that is named, or is directly in a named folder. What lies
+//! deeper could be a student in a section or a student's notes, so it gets a note on standard error instead.
 
 use crate::cli::input::{MAX_SOURCE_BYTES, printable, read};
 use crate::cli::output::note;
@@ -17,18 +20,21 @@ pub struct Found {
 #[derive(PartialEq)]
 enum Kind {
     Program,
-    FolderWithoutProgram,
-    /// A file such as `node.py.txt`, which Notepad makes of `node.py`.
-    Misnamed,
+    /// A folder without a `.py` file, or a file of another type.
+    NoProgram,
 }
 
 impl Found {
+    fn file(path: PathBuf) -> Self {
+        let is_program = path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("py"));
+        Self { path, kind: if is_program { Kind::Program } else { Kind::NoProgram } }
+    }
+
     /// Returns the program's text, or a sentence that says why there is none.
     pub fn read(&self) -> Result<String, String> {
         match self.kind {
             Kind::Program => read(&self.path, MAX_SOURCE_BYTES),
-            Kind::FolderWithoutProgram => Err(no_program(&self.path)),
-            Kind::Misnamed => Err(format!("{} is not a .py file.", printable(&self.path))),
+            Kind::NoProgram => Err(no_program(&self.path)),
         }
     }
 
@@ -49,14 +55,18 @@ pub fn submissions(paths: &[PathBuf], is_gradescope: bool) -> Result<Vec<Found>,
             ));
         }
         let unreadable = |error: io::Error| format!("{name} cannot be read: {error}.");
+        if path.is_file() && name != "-" {
+            all.push(Found::file(path.clone()));
+            continue;
+        }
+        // Standard input and pipes have no file name to go by.
         if name == "-" || !fs::metadata(path).map_err(unreadable)?.is_dir() {
             all.push(Found { path: path.clone(), kind: Kind::Program });
             continue;
         }
-        // Several folders, as from `class/*`, may each be one student's.
-        let found = search(path, paths.len() == 1).map_err(unreadable)?;
+        let found = search(path).map_err(unreadable)?;
         if found.is_empty() {
-            all.push(Found { path: path.clone(), kind: Kind::FolderWithoutProgram });
+            all.push(Found { path: path.clone(), kind: Kind::NoProgram });
         }
         all.extend(found);
     }
@@ -75,16 +85,14 @@ pub fn submissions(paths: &[PathBuf], is_gradescope: bool) -> Result<Vec<Found>,
     Ok(all)
 }
 
-fn no_program(folder: &Path) -> String {
-    format!("{} contains no .py file.", printable(folder))
+fn no_program(path: &Path) -> String {
+    let reason = if path.is_dir() { "contains no .py file" } else { "is not a .py file" };
+    format!("{} {reason}.", printable(path))
 }
 
-/// Returns the submissions below a folder, or nothing if it holds no program. Skips hidden entries and symbolic links.
-///
-/// What lacks a program is a submission only in a class's folder. In a student's folder, it is notes or data.
-fn search(folder: &Path, is_only_argument: bool) -> io::Result<Vec<Found>> {
-    let (mut found, mut lacking) = (Vec::new(), Vec::new());
-    let (mut own_programs, mut folders_with_programs) = (0, 0);
+/// Returns the programs below a folder, and its own entries that hold none. Skips hidden entries and symbolic links.
+fn search(folder: &Path) -> io::Result<Vec<Found>> {
+    let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let (path, kind) = (entry.path(), entry.file_type()?);
@@ -92,27 +100,21 @@ fn search(folder: &Path, is_only_argument: bool) -> io::Result<Vec<Found>> {
         if name.starts_with('.') || GENERATED_FOLDERS.contains(&name.as_str()) {
             continue;
         }
-        let name = name.to_ascii_lowercase();
         if kind.is_symlink() {
             note(format!("skipped the symbolic link {}", printable(&path)));
+        } else if kind.is_file() {
+            found.push(Found::file(path));
         } else if kind.is_dir() {
-            let below = search(&path, false)?;
-            if below.is_empty() {
-                lacking.push(Found { path, kind: Kind::FolderWithoutProgram });
-            } else {
-                folders_with_programs += 1;
-                found.extend(below);
+            let (programs, others): (Vec<_>, Vec<_>) = search(&path)?.into_iter().partition(Found::is_program);
+            if programs.is_empty() {
+                found.push(Found { path, kind: Kind::NoProgram });
+                continue;
             }
-        } else if kind.is_file() && name.ends_with(".py") {
-            own_programs += 1;
-            found.push(Found { path, kind: Kind::Program });
-        } else if kind.is_file() && name.ends_with(".py.txt") && !path.with_extension("").exists() {
-            lacking.push(Found { path, kind: Kind::Misnamed });
+            for other in others {
+                note(format!("{} To give it a row, name the folder that it is in.", no_program(&other.path)));
+            }
+            found.extend(programs);
         }
-    }
-    let is_class = folders_with_programs > 1 || (is_only_argument && (folders_with_programs > 0 || own_programs > 1));
-    if is_class {
-        found.extend(lacking);
     }
     found.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(found)

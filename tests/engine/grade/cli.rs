@@ -21,6 +21,7 @@ fn lab(folder: &Path, line: &str) -> (i32, String, String) {
 
 fn class(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(folder.join("class/a")).unwrap();
     let utf16: Vec<_> = format!("\u{feff}{SOLVED}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     for (file, bytes) in [
@@ -28,7 +29,6 @@ fn class(name: &str) -> PathBuf {
         ("class/a/node.py", &utf16),
         ("class/b.py", b"# caf\xe9"),
         ("class/c.py", include_bytes!("../../fixtures/challenges/styles/objects.py")),
-        ("class/notes.txt", b"not a program"),
         ("=1+1.py", b"def on_message(a, b): pass\nprint('\\x1b[2J')\nraise ValueError('\\npassed;=2+2')"),
     ] {
         fs::write(folder.join(file), bytes).unwrap();
@@ -64,49 +64,54 @@ fn columns(table: &str, wanted: &[usize]) -> Vec<String> {
 #[test]
 fn a_comment_changes_no_grade_and_a_folder_without_a_program_gets_a_row() {
     let folder = Path::new(ROOT).join("tests/fixtures/cases/grading");
-    for paths in ["class", "class/ann class/di class/eve"] {
+    for (paths, eve) in [
+        ("class", "class/eve false 0 class/eve contains no .py file."),
+        ("class/ann class/di class/eve", "class/eve/node.py.txt false 0 class/eve/node.py.txt is not a .py file."),
+    ] {
         let (status, table, _) = lab(&folder, &format!("grade {paths} --challenge one-write.yaml --csv"));
-        let expected = [
-            "class/ann/node.py true 1",
-            "class/di/node.py true 1",
-            "class/eve false 0 class/eve contains no .py file.",
-        ];
+        let expected = ["class/ann/node.py true 1", "class/di/node.py true 1", eve];
         assert_eq!(columns(&table, &[0, 2, 3, 6]), expected);
         assert_eq!(status, 1);
     }
 }
 
 #[test]
-fn only_a_class_has_submissions_without_a_program() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade-search");
+fn everything_directly_in_a_named_folder_gets_a_row() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade-entries");
     for file in [
-        "all/a/ann/node.py",
-        "all/a/ann/notes/todo.txt",
-        "all/a/bo/src/node.py",
-        "all/a/bo/docs/report.pdf",
-        "all/a/cy/node.ipynb",
+        "all/a/ann/src/node.py",
+        "all/a/ann/tests/test.py",
+        "all/a/ann/docs/report.pdf",
+        "all/a/bo/node.ipynb",
+        "all/b/cy/src/node.py",
+        "all/b/cy/docs/report.pdf",
         "all/__MACOSX/a/._node.py",
         "flat/ann.py",
-        "flat/ann.py.txt",
-        "flat/bo.py",
+        "flat/bo/.DS_Store",
         "flat/cy.py.txt",
+        "flat/di.zip",
         "flat/__pycache__/ann.pyc",
-        "flat/roster.txt",
     ] {
         fs::create_dir_all(folder.join(file).parent().unwrap()).unwrap();
         fs::write(folder.join(file), "").unwrap();
     }
-    let names = |paths: &str| columns(&lab(&folder, &format!("grade {paths} --csv")).1, &[0]);
-    for paths in ["all", "all/a", "all/a/ann all/a/bo all/a/cy"] {
-        assert_eq!(names(paths), ["all/a/ann/node.py", "all/a/bo/src/node.py", "all/a/cy"], "{paths}");
-    }
-    assert_eq!(names("all/a/ann"), ["all/a/ann/node.py"]);
-    assert_eq!(names("all/a/cy all/a/bo/docs"), ["all/a/cy", "all/a/bo/docs"]);
-    assert_eq!(names("flat"), ["flat/ann.py", "flat/bo.py", "flat/cy.py.txt"]);
-    let (_, results, _) = lab(&folder, "grade all/a/bo --gradescope");
+    let table = |paths: &str| lab(&folder, &format!("grade {paths} --csv")).1;
+    let names = |paths: &str| columns(&table(paths), &[0]);
+    assert_eq!(names("flat"), ["flat/ann.py", "flat/bo", "flat/cy.py.txt", "flat/di.zip"]);
+    let listed = "flat/ann.py flat/bo flat/cy.py.txt flat/di.zip".replace('/', std::path::MAIN_SEPARATOR_STR);
+    assert_eq!(table("flat"), table(&listed));
+    let sections = ["all/a/ann/src/node.py", "all/a/ann/tests/test.py", "all/a/bo", "all/b/cy/src/node.py"];
+    assert_eq!(names("all/a all/b"), sections);
+    assert_eq!(names("all/a"), sections[..3]);
+    // From one level higher, Bo's folder looks like Cy's docs.
+    let (_, _, err) = lab(&folder, "grade all --csv");
+    assert!(err.replace('\\', "/").contains("all/a/bo contains no .py file."), "{err}");
+    let (_, results, _) = lab(&folder, "grade all/b/cy --gradescope");
     assert!(results.contains("on_message"), "{results}");
-    let (status, _, err) = lab(&folder, "grade all/a/cy");
-    assert!(status == 2 && err.contains("all/a/cy contains no .py file."), "{err}");
+    for (path, reason) in [("all/a/bo", "contains no .py file."), ("flat/cy.py.txt", "is not a .py file.")] {
+        let (status, _, err) = lab(&folder, &format!("grade {path}"));
+        assert!(status == 2 && err.contains(&format!("{path} {reason}")), "{err}");
+    }
 }
 
 /// Release 0.2.12 printed the expected table with `--seed 7`. The page's tests expect the same file.
