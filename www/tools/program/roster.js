@@ -1,14 +1,16 @@
 /**
  * Reads a class's names and links, as a teacher types them or a form exports them.
  *
- * Links are taken out first, because an address can contain commas. A header says which columns hold the name. Without
- * one, or in a row that does not fit it, the name is all the text before the link except dates, so it is never cut.
+ * Links are taken out first, because an address can contain commas. A header says which columns hold the name and the
+ * link. Without one, or in a row that does not fit it, the name is all the text before the link except dates, so it is
+ * never cut.
  */
 
 /**
  * @typedef {object} RosterEntry
  * @property {number} line Where the entry begins, counting from 1.
  * @property {string} name Empty if the line has none.
+ * @property {string} [id] The email address or ID, if the header has a column for one.
  * @property {string[]} hashes The fragment of each link. That of a link to anything but a program or a run is empty.
  */
 /** @typedef {{ line: number, cells: string[], separators: string[] }} Row Split at every kind of separator. */
@@ -16,7 +18,7 @@
 
 /** Stands for a link that was taken out. */
 const LINK = '\uE000';
-/** No link reaches beyond a word. */
+/** A run of text without spaces, quotes or angle brackets. A link lies within one. */
 const WORD = /[^\s"<>]+/g;
 const FRAGMENT = /(#(?:write|run)=[\w-]*(?:\.[\w-]+)?)(?:&[\w=.-]*[\w=-])*/;
 /** What stands before a fragment: the last address with a scheme, or else a path without one. */
@@ -29,10 +31,17 @@ const CELL = /(?: *"((?:[^"]|"")*)" *|([^,;\t\n]*))([,;\t\n]|$)/gy;
 /** A row that is nobody's: only punctuation, Excel's line that names the separator, or a Markdown fence. */
 const FILLER = /^(?:[^\p{L}\p{N}\uE000]*|sep=|```\w+)$/u;
 
-const NAME_HEADING =
-  /\b((first|last|full|sur|vor|nach|student)?_?names?|nombres?|apellidos?)\b|^(student|estudiante|first|last|given|family|(pré)?nom)$/i;
-const LINK_HEADING = /(\b|_)(link|url|enlace)\b/i;
-const OTHER_HEADING = /^(link|url|enlace|timestamp|date|e-?mail( address)?|id)$/i;
+/** These four match whole headings, so that “File name” or “name to follow” is none of them. */
+const NAME_HEADING = new RegExp(
+  '^(what is )?(your |student )?((first|last|full|given|family|sur|vor|nach) ?)?names?$|' +
+    '^(student|first|last|estudiante|nombres?|apellidos?|(pré)?nom)$',
+  'i',
+);
+const ID_HEADING = /^(your |student )?(e-?mail( address)?|id|username)$/i;
+const LINK_HEADING = /^(your |program )?(link|url|enlace)$/i;
+const DATE_HEADING = /^(timestamp|date)$/i;
+/** Finds the link column if no heading is a `LINK_HEADING`. */
+const LINK_WORD = /\b(link|url|enlace)\b/i;
 
 const MONTH = '(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\\.?';
 const DAYS = [
@@ -46,7 +55,7 @@ const TIME = `(?:T|,? )\\d\\d?:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?(?: ?(?:[AP]M\\b|[a
 const DATE = new RegExp(`(?<![\\w@.-])(?:${DAYS.join('|')})(?:${TIME})?(?![\\w@-])`, 'g');
 
 /**
- * Returns an entry for each row after the header, and the header's line, which is 0 if there is none.
+ * Returns an entry for each row but the header, and the header's line, which is 0 if there is none.
  * @param {string} text
  * @returns {{ entries: RosterEntry[], headerLine: number }}
  */
@@ -56,16 +65,27 @@ export function readRoster(text) {
   const header = findHeader(rows);
   const headerLine = header?.line ?? 0;
   const entries = rows
-    .filter(({ line }) => line > headerLine)
+    .filter(({ line }) => line !== headerLine)
     .map((row) => {
-      const parts = row.cells.join(' ').split(LINK);
-      const own = hashes.splice(0, parts.length - 1);
-      // Mail programs repeat a link, as in `LINK <LINK>`. With words between them, the second may be someone else's.
-      const isRepeat = (/** @type {number} */ i) => i > 0 && own[i] === own[i - 1] && !/\p{L}/u.test(parts[i]);
-      const name = (header && nameInColumns(row, header)) || nameBesideLink(row);
-      return { line: row.line, name, hashes: own.filter((_, i) => !isRepeat(i)) };
+      const text = row.cells.join(' ');
+      const own = hashes.splice(0, countLinks(text));
+      const entry = header && row.line > headerLine && readColumns(row, header, own);
+      return entry || { line: row.line, name: nameBesideLink(row), hashes: withoutRepeats(own, text) };
     });
   return { entries, headerLine };
+}
+
+/** @param {string} text */
+const countLinks = (text) => text.split(LINK).length - 1;
+
+/**
+ * Drops a link that a mail program has repeated, as in `LINK <LINK>`. After a word, it may be someone else's.
+ * @param {string[]} hashes Those of the links in `text`.
+ * @param {string} text
+ */
+function withoutRepeats(hashes, text) {
+  const parts = text.split(LINK);
+  return hashes.filter((hash, i) => hash !== hashes[i - 1] || /\p{L}/u.test(parts[i]));
 }
 
 /**
@@ -129,37 +149,50 @@ function columnsOf({ cells, separators }, separator) {
 }
 
 /**
- * Returns the first row of headings before any link. The rows above it are a title.
+ * Returns the first row of headings before any link.
  * @param {Row[]} rows
  * @returns {Header | undefined}
  */
 function findHeader(rows) {
   for (const row of rows) {
     if (row.cells.some((cell) => cell.includes(LINK))) return undefined;
-    const splits = ['\t', ';', ','].map((separator) => ({ separator, headings: columnsOf(row, separator) }));
-    const [{ separator, headings }] = splits.sort((a, b) => b.headings.length - a.headings.length);
-    const isKnown = headings.some((heading) => NAME_HEADING.test(heading) || OTHER_HEADING.test(heading));
+    const splits = ['\t', ';', ','].map((separator) => ({ separator, columns: columnsOf(row, separator) }));
+    const [{ separator, columns }] = splits.sort((a, b) => b.columns.length - a.columns.length);
+    const headings = columns.map((column) => column.replace(/[_?:*]/g, ' ').trim());
+    const kinds = [NAME_HEADING, ID_HEADING, LINK_HEADING, DATE_HEADING];
+    const isKnown = headings.some((heading) => kinds.some((kind) => kind.test(heading)));
     if (isKnown && headings.length > 1) return { line: row.line, separator, headings };
   }
   return undefined;
 }
 
 /**
- * Joins the columns that are headed as names. Returns '' if the row's columns may have shifted, as they do at a comma
- * in a name without quotes.
+ * Reads a row by its headings. Returns undefined if its columns may have shifted, as they do at a comma in a name
+ * without quotes.
  * @param {Row} row
  * @param {Header} header
+ * @param {string[]} hashes Those of all links in the row.
+ * @returns {RosterEntry | undefined}
  */
-function nameInColumns(row, { separator, headings }) {
+function readColumns(row, { separator, headings }, hashes) {
   const columns = columnsOf(row, separator);
-  const linkColumn = columns.findIndex((column) => column.includes(LINK));
   const cellCount = row.separators.filter((found) => found === separator).length + 1;
-  const isLinkInPlace = headings.some((heading) => LINK_HEADING.test(heading))
-    ? LINK_HEADING.test(headings[linkColumn])
-    : columns.length === headings.length || cellCount === headings.length;
-  if (columns.length > headings.length || (linkColumn >= 0 && !isLinkInPlace)) return '';
-  const names = columns.filter((column, i) => NAME_HEADING.test(headings[i]) && !column.includes(LINK));
-  return tidy([...new Set(names)].join(' '));
+  const linkHeading = [LINK_HEADING, LINK_WORD].find((kind) => headings.some((heading) => kind.test(heading)));
+  const isLinkColumn = headings.map((heading) => linkHeading?.test(heading) ?? true);
+  const linkText = columns.filter((_, i) => isLinkColumn[i]).join(' ');
+  // Text in the link column with a bare link beside it is the rest of a name, as in `Ruiz, Ana,LINK`.
+  const isShifted = linkText !== '' && !linkText.includes(LINK) && columns.includes(LINK);
+  const isShort = cellCount < (linkHeading ? isLinkColumn.indexOf(true) + 1 : headings.length);
+  if (columns.length > headings.length || isShifted || (isShort && hashes.length > 0)) return undefined;
+
+  const columnOfLink = columns.flatMap((column, i) => Array(countLinks(column)).fill(i));
+  const own = hashes.filter((_, i) => isLinkColumn[columnOfLink[i]]);
+  const textUnder = (/** @type {RegExp} */ kind) => {
+    const cells = columns.filter((column, i) => kind.test(headings[i]) && !column.includes(LINK));
+    return tidy([...new Set(cells)].join(' '));
+  };
+  const name = textUnder(NAME_HEADING) || tidy(columns.join(', ').replaceAll(LINK, '').replace(DATE, ''));
+  return { line: row.line, name, id: textUnder(ID_HEADING), hashes: withoutRepeats(own, linkText) };
 }
 
 /**

@@ -39,7 +39,7 @@ export const program = {
   unfinished: 'Incomplete',
   interrupted: (/** @type {number} */ graded, /** @type {number} */ all) =>
     `Grading was interrupted, so these results are incomplete: ${graded} of ${all} done. Choose Grade to start again.`,
-  noLink: 'This line contains no link.',
+  noLink: 'This line contains no link, or none in the link column.',
   noStudents: 'There is no line with a name or a link.',
   noProgram: 'This link holds no program. Ask for the one from Link, below the editor.',
   severalLinks: (/** @type {number} */ links) =>
