@@ -79,3 +79,17 @@ test('a link for another challenge says so, and a corrected challenge leaves no 
   await expect(page.locator('.trials li')).toHaveCount(5);
   await expect(page.locator('#classroom')).toBeVisible();
 });
+
+test('a failure of the page is nobody’s 0, and cannot be saved', async ({ page }) => {
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (request, ...rest) {
+      if (request.name === 'grade') throw new Error('The worker is gone.');
+      postMessage.call(this, request, ...rest);
+    };
+  });
+  await grade(page, [`Ann ${await linkTo('=Ann.py')}`, `Bo ${(await linkTo('=Ann.py')).slice(0, -8)}`]);
+  await expect(scores(page)).toHaveText([text.notGraded, text.total(0, 5)]);
+  await expect(page.locator('#classroom dd').first()).toContainText('The worker is gone.');
+  await expect(page.getByRole('button', { name: text.saveGrades })).toBeDisabled();
+});

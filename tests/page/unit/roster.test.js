@@ -68,11 +68,45 @@ test('a header says which columns hold the name', () => {
     ['ID;Start time;Name;Your name;Answer;Comment', '1;1/5/27 10:15;Ana Ruiz;Ana Ruiz;LINK;'],
     ['First name\tLast name\tGroup\tURL', 'Ana\tRuiz\tB, late\tLINK'],
     ['link,comment,student_name', 'LINK,"Two\nlines",Ana Ruiz'],
-    ['Week 3\n\nVorname;Nachname;Link', 'Ana;Ruiz;LINK'],
+    ['Vorname;Nachname;Link', 'Ana;Ruiz;LINK'],
     ['Name,Email,Link', 'Ana Ruiz,ana@example.edu,'],
   ]) {
     assert.deepEqual(namesOf(`\uFEFF${header}\r\n${row}\r\n,,\r\n`), ['Ana Ruiz'], header);
   }
+});
+
+test('only a whole heading marks the student’s name, and without one every other cell is kept', () => {
+  for (const [text, name] of [
+    ['Timestamp,Email Address,Name of your program,Link\n1/5/2027 10:15,a@b.edu,gossip,LINK', 'a@b.edu, gossip'],
+    ['Who are you?,File name,Link\nAna,node.py,LINK', 'Ana, node.py'],
+    ['File name,Link,Who are you?\nnode.py,LINK,Ana', 'node.py, Ana'],
+    ["Your name,Partner's name,Link\nAna,Bo,LINK", 'Ana'],
+    ['Student,TA name,Link\nAna,Bo,LINK', 'Ana'],
+  ]) {
+    assert.deepEqual(namesOf(text), [name], text);
+  }
+});
+
+test('no row but the header is dropped', () => {
+  assert.deepEqual(namesOf('Ana,no link\nBo,name to follow\nCy,LINK'), ['Ana, no link', 'Bo, name to follow', 'Cy']);
+  assert.deepEqual(namesOf('Ana\nName,Link\nCy,LINK'), ['Ana', 'Cy']);
+});
+
+test('only the link column counts', () => {
+  const other = 'https://example.edu/#write=1.Bo';
+  const rows = [`Ana,,"with Bo ${other}"`, `Cy,LINK,"with Bo ${other}"`, `Di,none,see ${other}`, 'Eve LINK'];
+  for (const heading of ['Link', 'Paste your link here']) {
+    const text = [`Name,${heading},Comment`, ...rows].join('\n');
+    const found = entriesOf(text).map(({ name, hashes }) => [name, ...hashes]);
+    assert.deepEqual(found, [['Ana'], ['Cy', HASH], ['Di'], ['Eve', HASH]]);
+  }
+  assert.deepEqual(entriesOf(`Name,Partner’s link,Link\nAna,${other},LINK`)[0].hashes, [HASH]);
+});
+
+test('students with the same name are told apart by their address', () => {
+  const text = 'Name,Email,Link\nAna,a@b.edu,LINK\nAna,c@b.edu,LINK\nAna,c@b.edu,LINK\nBo,d@b.edu,LINK';
+  const expected = ['Ana, a@b.edu', 'Ana, c@b.edu (line 3)', 'Ana, c@b.edu (line 4)', 'Bo'];
+  assert.deepEqual(distinctNames(entriesOf(text)), expected);
 });
 
 test('a comma that shifts the columns cuts no name', () => {

@@ -18,8 +18,9 @@ import { RUNS, Trials } from './trials.js';
  * @property {string} who
  * @property {import('./roster.js').RosterEntry} entry
  * @property {Verdict[]} verdicts
- * @property {string} problem Why there is no program that can run.
- * @property {'pending' | 'graded' | 'unread'} state An unread line has no program to grade. It scores 0, as an unreadable file does on the command line.
+ * @property {string} problem Why there is no program that can run, or why the page could not grade it.
+ * @property {'pending' | 'graded' | 'unread'} state An unread line has no program to grade. It scores 0, as an
+ *   unreadable file does on the command line.
  */
 
 /** @param {Result} result */
@@ -90,7 +91,10 @@ export class Classroom {
     this.#headerLine = headerLine;
     this.#paint();
     for (const result of results) if (this.#isWanted(result)) await this.#judge(challenge, result, seed);
-    if (this.#results === results && results.every(isDone)) this.#dialog.announce(this.#summary());
+    if (this.#results !== results) return;
+    if (results.every(isDone)) return this.#dialog.announce(this.#summary());
+    this.#interrupt();
+    this.#paint();
   }
 
   /** Closing the dialog ends the grading. */
@@ -116,8 +120,9 @@ export class Classroom {
         this.#paint();
       }, seed);
     } catch (error) {
-      const isProgramsFault = program !== undefined && error instanceof Refusal && error.field !== BROKEN;
-      result.state = isProgramsFault ? 'graded' : 'unread';
+      // After a failure of the page itself, the row stays pending, so that no 0 can be saved for it.
+      const isSubmissionsFault = error instanceof Refusal && error.field !== BROKEN;
+      if (isSubmissionsFault) result.state = program === undefined ? 'unread' : 'graded';
       result.verdicts = [];
       result.problem = /** @type {Error} */ (error).message;
     }

@@ -1,4 +1,5 @@
 /** Turns a class's roster into programs to grade, and says why a line has none. */
+import { Refusal } from '../../engine/client.js';
 import { unpack } from '../../session/link.js';
 import { words } from '../../words/words.js';
 import { holdsProgram, solutionIn } from './travel.js';
@@ -7,19 +8,36 @@ import { holdsProgram, solutionIn } from './travel.js';
 /** @import { RosterEntry } from './roster.js' */
 
 /**
+ * @param {string} name
+ * @param {string[]} names
+ */
+const isShared = (name, names) => names.indexOf(name) < names.lastIndexOf(name);
+
+/**
  * Returns a different name for each entry, so that no grade can go to the wrong student.
  * @param {RosterEntry[]} entries
  */
 export function distinctNames(entries) {
-  return entries.map(({ name, line }) => {
+  const names = entries.map(({ name }) => name);
+  const withIds = entries.map(({ name, id }) => {
+    const needsId = id && isShared(name, names) && !name.includes(id);
+    return needsId ? `${name}, ${id}` : name;
+  });
+  return withIds.map((name, index) => {
+    const { line } = entries[index];
     if (!name) return words.program.line(line);
-    const isShared = entries.some((other) => other.name === name && other.line !== line);
-    return isShared ? words.program.nameAtLine(name, line) : name;
+    return isShared(name, withIds) ? words.program.nameAtLine(name, line) : name;
   });
 }
 
+/** @param {string} message */
+const refusal = (message) => new Refusal({ field: 'link', message });
+
+/** @param {Error} error Says why a link cannot be unpacked. */
+const refuseLink = ({ message }) => Promise.reject(refusal(message));
+
 /**
- * Returns the program of a roster's entry. Rejects with the sentence to show if it has none for the challenge.
+ * Returns the program of a roster's entry. Rejects with a `Refusal` if it has none for the challenge.
  * @param {RosterEntry} entry
  * @param {Pick<Challenge, 'name'>} challenge
  * @param {(name: string) => Pick<Challenge, 'label'> | undefined} findChallenge
@@ -28,18 +46,18 @@ export function distinctNames(entries) {
 export async function programOf({ hashes }, challenge, findChallenge, parse) {
   const text = words.program;
   const candidates = hashes.filter(Boolean);
-  if (hashes.length === 0) throw new Error(text.noLink);
-  if (candidates.length === 0) throw new Error(text.noProgram);
-  if (candidates.length > 1) throw new Error(text.severalLinks(candidates.length));
+  if (hashes.length === 0) throw refusal(text.noLink);
+  if (candidates.length === 0) throw refusal(text.noProgram);
+  if (candidates.length > 1) throw refusal(text.severalLinks(candidates.length));
   const [hash] = candidates;
-  const solution = holdsProgram(hash) ? await solutionIn(hash) : null;
+  const solution = holdsProgram(hash) ? await solutionIn(hash).catch(refuseLink) : null;
   if (solution?.challenge === challenge.name) return solution.program;
   if (solution) {
     const other = findChallenge(solution.challenge);
-    throw new Error(other ? text.otherChallenge(other.label) : text.needsFile(solution.challenge));
+    throw refusal(other ? text.otherChallenge(other.label) : text.needsFile(solution.challenge));
   }
   // Share's link holds a run, which names no challenge.
-  const { protocol, program } = await parse((await unpack(hash)) ?? '');
-  if (protocol !== 'program' || !program) throw new Error(text.noProgram);
+  const { protocol, program } = await parse((await unpack(hash).catch(refuseLink)) ?? '');
+  if (protocol !== 'program' || !program) throw refusal(text.noProgram);
   return program;
 }
