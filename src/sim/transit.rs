@@ -1,7 +1,8 @@
 //! The simulated network between real nodes. It holds each message for as long as it would travel in a simulation.
 //!
-//! A datagram is lost or delayed. A stream message waits for the handshake and the resends of the TCP model, and is
-//! lost only if its connection times out. As between real nodes, each request has a connection of its own.
+//! A datagram is lost, delayed or duplicated. A stream message waits for the handshake and the resends of the TCP
+//! model, and is lost only if its connection times out.
+//! As between real nodes, each request has a connection of its own.
 
 use super::network::{Network, Verdict};
 use super::tcp::{Step, Transfer};
@@ -9,10 +10,12 @@ use crate::dice::Dice;
 use crate::protocol::{Connection, NodeId};
 use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 /// The most bytes of a message that are split into segments. This bounds the memory that an untrusted size can take.
 const MAX_PAYLOAD_BYTES: u32 = 64 << 10;
+/// The most unanswered requests that are remembered for a pair of nodes. Some stream messages never get a reply.
+const MAX_OPEN_REQUESTS: usize = 16;
 
 /// What TCP needs to know about a stream message: its size, and its connection's timeouts in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,11 +77,11 @@ pub struct Transit<M> {
     message_count: u64,
     /// The messages, by the time of their next step and then in the order sent.
     held: BTreeMap<(Instant, u64), Held<M>>,
-    /// The deadline of the latest unanswered request, by its sender and receiver.
-    requests: BTreeMap<(NodeId, NodeId), Instant>,
+    /// The deadlines of the unanswered requests, by sender and receiver. A node answers them in order of arrival.
+    requests: BTreeMap<(NodeId, NodeId), VecDeque<Instant>>,
 }
 
-impl<M> Transit<M> {
+impl<M: Clone> Transit<M> {
     /// Creates an empty network. `rng_key` must differ for each process.
     pub fn new(network: Network, rng_key: u64) -> Self {
         Self { network, rng_key, message_count: 0, held: BTreeMap::new(), requests: BTreeMap::new() }
@@ -90,14 +93,18 @@ impl<M> Transit<M> {
         let mut dice = Dice::from_key(self.rng_key, self.message_count);
         let mut held = Held { arrival: Arrival { from, to, message, reply_by: None }, transfer: None };
         let Some(terms) = stream else {
-            if let Verdict::Arrives(delay) = self.network.verdict(from, to, false, &mut dice) {
-                self.held.insert((now + delay, self.message_count), held);
+            let Verdict::Arrives(delay) = self.network.verdict(from, to, false, &mut dice) else { return };
+            if let Some(delay) = self.network.second_copy(from, to, &mut dice) {
+                let arrival = Arrival { message: held.arrival.message.clone(), ..held.arrival };
+                self.held.insert((now + delay, self.message_count), Held { arrival, transfer: None });
+                self.message_count += 1;
             }
+            self.held.insert((now + delay, self.message_count), held);
             return;
         };
         let mut closes = Instant::NEVER;
         if terms.is_reply {
-            closes = self.requests.remove(&(to, from)).unwrap_or(Instant::NEVER);
+            closes = self.requests.get_mut(&(to, from)).and_then(VecDeque::pop_front).unwrap_or(Instant::NEVER);
         } else {
             held.arrival.reply_by = Some(Instant::NEVER);
         }
@@ -107,8 +114,14 @@ impl<M> Transit<M> {
     }
 
     /// Notes that `to` has received a request from `from`, whose reply is lost unless it arrives before `reply_by`.
-    pub fn expect_reply(&mut self, from: NodeId, to: NodeId, reply_by: Instant) {
-        self.requests.insert((from, to), reply_by);
+    pub fn expect_reply(&mut self, now: Instant, from: NodeId, to: NodeId, reply_by: Instant) {
+        let deadlines = self.requests.entry((from, to)).or_default();
+        // A request that was never answered must not pass its deadline on to this one's reply.
+        deadlines.retain(|deadline| *deadline > now);
+        if deadlines.len() == MAX_OPEN_REQUESTS {
+            deadlines.pop_front();
+        }
+        deadlines.push_back(reply_by);
     }
 
     /// Returns when to call [`take_arrival`](Self::take_arrival) next, or `None` if no message is on its way.
@@ -144,8 +157,10 @@ impl<M> Transit<M> {
         self.held.extend(asleep.into_iter().map(|((_, number), held)| ((now, number), held)));
     }
 
-    /// Discards the messages that a node which has just stopped was still trying to send.
+    /// Discards the messages that a node which has just stopped was still trying to send, and the requests that it had
+    /// yet to answer.
     pub fn stop(&mut self, node: NodeId) {
         self.held.retain(|_, held| held.transfer.is_none() || held.arrival.from != node);
+        self.requests.retain(|(_, to), _| *to != node);
     }
 }

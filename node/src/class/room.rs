@@ -48,6 +48,7 @@ pub enum Asked {
 }
 
 /// A message in flight between two nodes.
+#[derive(Clone)]
 struct InFlightMessage {
     text: String,
     by_stream: bool,
@@ -326,7 +327,7 @@ impl Room {
         let target = &mut self.participants[to.index()];
         if target.is_up {
             if let Some(reply_by) = reply_by {
-                self.transit.expect_reply(*from, *to, *reply_by);
+                self.transit.expect_reply(now.steady, *from, *to, *reply_by);
             }
             target.hear(now, &message.text);
         } else if message.by_stream {

@@ -28,7 +28,8 @@ impl Process {
                 // A TCP connection comes from an arbitrary port, so only the ID in the header identifies the sender.
                 if let Ok((header, body)) = self.split_message(&message) {
                     let within = within.map_or(Duration::LONGEST, Duration::from_micros).min(Duration::LONGEST);
-                    self.transit.expect_reply(NodeId::new(header.from), self.me, self.clock.now().steady + within);
+                    let now = self.clock.now().steady;
+                    self.transit.expect_reply(now, NodeId::new(header.from), self.me, now + within);
                     self.take_in(header.from, header.sent, body);
                 }
                 Answer::json(&json!({}))

@@ -60,6 +60,7 @@ enum Event {
 }
 
 /// A message that this node sends.
+#[derive(Clone)]
 struct Outgoing {
     bytes: Vec<u8>,
     /// Whether it goes over HTTP, as do stream messages, long datagrams and JSON gossip.

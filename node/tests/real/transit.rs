@@ -103,7 +103,7 @@ fn simulated(setup: &Setup) -> Arrivals {
     [PEER, ASKER].map(|node| *simulation.node(node))
 }
 
-fn transit(setup: &Setup) -> Transit<()> {
+fn transit<M: Clone>(setup: &Setup) -> Transit<M> {
     let (settings, _) = prepare::<Exchange>(setup).unwrap();
     Transit::new(Network::new(&settings), settings.seed.into())
 }
@@ -119,7 +119,7 @@ fn finish(transit: &mut Transit<()>) -> Arrivals {
         let Some(arrival) = transit.take_arrival(now) else { continue };
         arrivals[usize::from(arrival.to == ASKER)] = Some(now);
         if let Some(reply_by) = arrival.reply_by {
-            transit.expect_reply(ASKER, PEER, reply_by);
+            transit.expect_reply(now, ASKER, PEER, reply_by);
             transit.send(now, PEER, ASKER, Some(StreamTerms::new(REPLY, PAYLOAD)), ());
         }
     }
@@ -191,4 +191,40 @@ fn a_stopped_node_sends_nothing_more() {
     ask(&mut transit);
     transit.stop(ASKER);
     assert_eq!(finish(&mut transit), [None, None]);
+}
+
+#[test]
+fn overlapping_requests_keep_their_own_deadlines() {
+    let at = |millis| Instant::ZERO + Duration::from_millis(millis);
+    // Each reply takes 400 ms, so only the one with 10 s left arrives.
+    for (deadlines, expected) in [([10_000, 100], [0]), ([100, 10_000], [1])] {
+        let mut transit = transit(&setup("0%", "400ms", 1));
+        for deadline in deadlines {
+            transit.expect_reply(at(0), ASKER, PEER, at(deadline));
+        }
+        for number in 0..2 {
+            transit.send(at(0), PEER, ASKER, Some(StreamTerms::new(REPLY, 100)), number);
+        }
+        let arrived = std::iter::from_fn(|| transit.take_arrival(at(20_000))).map(|arrival| arrival.message);
+        assert_eq!(Vec::from_iter(arrived), expected);
+    }
+}
+
+#[test]
+fn an_expired_request_does_not_cost_a_later_one_its_reply() {
+    let mut transit = transit(&setup("0%", "20ms", 1));
+    transit.expect_reply(Instant::ZERO, ASKER, PEER, Instant::ZERO + Duration::from_millis(1));
+    ask(&mut transit);
+    assert!(finish(&mut transit)[1].is_some());
+}
+
+#[test]
+fn duplication_applies_to_datagrams_only() {
+    let mut setup = setup("0%", "20ms", 1);
+    setup.knobs.insert("duplication".into(), "100%".into());
+    for (stream, copies) in [(None, 2), (Some(StreamTerms::new(REQUEST, PAYLOAD)), 1)] {
+        let mut transit = transit(&setup);
+        transit.send(Instant::ZERO, ASKER, PEER, stream, ());
+        assert_eq!(std::iter::from_fn(|| transit.take_arrival(Instant::ZERO + DEADLINE)).count(), copies);
+    }
 }
