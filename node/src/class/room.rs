@@ -208,6 +208,8 @@ impl Room {
                         .iter()
                         .position(|participant| matches!(participant.transport, Transport::None));
                     let Some(index) = left else { return refuse() };
+                    // The previous phone may have reported a start since it was last found disconnected.
+                    self.record_stop(index as u32 + 1);
                     self.participants[index] = participant;
                     index
                 }

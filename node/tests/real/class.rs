@@ -279,6 +279,28 @@ fn a_nodes_first_start_is_recorded_as_a_join() {
 
 #[test]
 #[ignore = "slow"]
+fn a_phone_is_recorded_as_killed_before_another_takes_its_slot() {
+    let class = Class::start(&[]);
+    let join = |phone: u32| {
+        let path = format!("/{}/hear?the-key-of-phone-{phone}", class.phone);
+        let mut stream = request(class.port, "GET", &path, "").expect("a connection");
+        stream.read_exact(&mut [0]).expect("a slot");
+        stream
+    };
+    let start = |phone: u32| class.ask("POST", &format!("/{}/say?the-key-of-phone-{phone}", class.phone), "starts\n");
+    let mut streams = Vec::from_iter((2..=128).map(join));
+    start(2);
+    drop(streams.remove(0));
+    until("the relay notices the disconnect", || (class.commands() == ["joined 2 via 1", "kill 2"]).then_some(()));
+    // The phone can still post, although its stream is gone.
+    start(2);
+    streams.push(join(129));
+    start(129);
+    assert_eq!(class.commands(), ["joined 2 via 1", "kill 2", "restart 2", "kill 2", "joined 2 via 1"]);
+}
+
+#[test]
+#[ignore = "slow"]
 fn the_projector_is_told_the_loss_and_latency_in_force() {
     let class = Class::start(&["--set", "loss=7%"]);
     assert_eq!(class.hello()["faces"]["network"], json!({ "loss": "7%", "latency": "0ms" }));

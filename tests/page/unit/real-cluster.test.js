@@ -58,3 +58,11 @@ test('a foreign node joins once, and restarts after that', async (context) => {
   emit(1, 'foreign', JSON.stringify({ node: 2, up: true, at: 4e6 }));
   assert.deepEqual(news(), ['joined 2 via 1', 'kill 2', 'restart 2']);
 });
+
+test('a join names a contact even if no other node is up, because the replay needs one', async (context) => {
+  const { emit, finish, news } = await open(context, 1);
+  await finish();
+  emit(1, 'error');
+  emit(1, 'hello', JSON.stringify({ node: 2, since: 2e6, at: 2e6, state: { states: {}, beliefs: {} } }));
+  assert.deepEqual(news(), ['kill 1', 'joined 2 via 1']);
+});

@@ -63,7 +63,8 @@ export class Cluster extends Recording {
 
   /**
    * Looks for a cluster through one of its nodes.
-   * @param {string} address @returns {Promise<import('../../engine/types.js').Setup>}
+   * @param {string} address
+   * @returns {Promise<import('../../engine/types.js').Setup>}
    * @throws {'silent' | 'version' | 'large'}
    */
   async open(address) {
@@ -133,7 +134,13 @@ export class Cluster extends Recording {
     else this.#die(node);
   }
 
-  /** Listens to a node from now on; the browser tries again by itself whenever it ends. @param {string} address @param {number} ms @param {number} [expected]  The node at that address, if it is known. @returns {Promise<Hello | null>} */
+  /**
+   * Listens to a node from now on. The browser reconnects by itself whenever the stream ends.
+   * @param {string} address
+   * @param {number} ms
+   * @param {number} [expected] The node at that address, if it is known.
+   * @returns {Promise<Hello | null>}
+   */
   #listen(address, ms, expected = 0) {
     const stream = new EventSource(`http://${address}/events`);
     this.#streams.set(address, stream);
@@ -164,7 +171,10 @@ export class Cluster extends Recording {
     });
   }
 
-  /** @param {string} line @param {number} teller */
+  /**
+   * @param {string} line
+   * @param {number} teller
+   */
   #take(line, teller) {
     const [at, node] = line.split(' ', 2).map(Number);
     if (node !== teller && !this.#polled.has(node) && !this.#connected.has(node)) {
@@ -174,14 +184,19 @@ export class Cluster extends Recording {
     this.note(line);
   }
 
-  /** @param {number} node @param {number} at  By the nodes' clock. @param {number} [contact]  The node that it spoke to, if that is how the page knows. */
-  #live(node, at, contact) {
+  /**
+   * Records that a node has joined or restarted, unless it was already up.
+   * @param {number} node
+   * @param {number} at By the nodes' clock.
+   * @param {number} [contact] The node that it spoke to. The replay needs one, so the default is a running node, or 1.
+   */
+  #live(node, at, contact = [...this.#up][0] ?? 1) {
     if (this.#up.has(node)) return;
     this.#up.add(node);
     if (!this.since) return;
     const isNew = node > this.#first && !this.#joined.has(node);
     if (isNew) this.#joined.add(node);
-    const command = isNew ? `joined ${node}${contact ? ` via ${contact}` : ''}` : `restart ${node}`;
+    const command = isNew ? `joined ${node} via ${contact}` : `restart ${node}`;
     this.befall(`${Math.max(0, at - this.since)}us ${command}`);
   }
 
