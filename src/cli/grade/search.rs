@@ -55,11 +55,11 @@ pub fn submissions(paths: &[PathBuf], is_gradescope: bool) -> Result<Vec<Found>,
             ));
         }
         let unreadable = |error: io::Error| format!("{name} cannot be read: {error}.");
-        if path.is_file() && name != "-" {
+        if path.is_file() && name != "-" && paths.len() > 1 {
             all.push(Found::file(path.clone()));
             continue;
         }
-        // Standard input and pipes have no file name to go by.
+        // A file that is named alone is a program, whatever its extension. So are standard input and pipes.
         if name == "-" || !fs::metadata(path).map_err(unreadable)?.is_dir() {
             all.push(Found { path: path.clone(), kind: Kind::Program });
             continue;

@@ -108,10 +108,9 @@ fn everything_directly_in_a_named_folder_gets_a_row() {
     assert!(err.replace('\\', "/").contains("all/a/bo contains no .py file."), "{err}");
     let (_, results, _) = lab(&folder, "grade all/b/cy --gradescope");
     assert!(results.contains("on_message"), "{results}");
-    for (path, reason) in [("all/a/bo", "contains no .py file."), ("flat/cy.py.txt", "is not a .py file.")] {
-        let (status, _, err) = lab(&folder, &format!("grade {path}"));
-        assert!(status == 2 && err.contains(&format!("{path} {reason}")), "{err}");
-    }
+    let (status, _, err) = lab(&folder, "grade all/a/bo");
+    assert!(status == 2 && err.contains("all/a/bo contains no .py file."), "{err}");
+    assert!(table("flat/cy.py.txt").contains("on_message"));
 }
 
 /// Release 0.2.12 printed the expected table with `--seed 7`. The page's tests expect the same file.
