@@ -13,9 +13,9 @@ impl Registry {
             |timed: Timed| matches!(timed.command, Command::Kill(_) | Command::Rolling(_) | Command::Own(_));
         let has_crashes = setup.commands.iter().flat_map(|text| Timed::parse(text)).any(may_crash);
         if !has_crashes || !self.has_failure_detector(&setup.protocol) {
-            return Ranking::new(None);
+            return Ranking::new(None, false);
         }
-        Ranking::new(self.model(&self.with_declared_settings(setup)).ok())
+        Ranking::new(self.model(&self.with_declared_settings(setup)).ok(), setup.protocol == "riak")
     }
 
     /// Returns whether a protocol has a failure detector. Only a running instance can tell, so this starts a small

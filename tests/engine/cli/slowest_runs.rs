@@ -66,11 +66,22 @@ fn a_time_is_unfinished_only_if_its_outcome_was_due() {
     expect("redis -n 6 --at '3s kill random' --until 40s", &[("takeover", [5, 0])]);
     expect("redis -n 6 --at '3s kill random' --until 5s", &[("takeover", [0, 5])]);
     expect("swim -n 6 --at '3s kill 2' --until 4500ms", &[("suspect_first", [5, 5]), ("takeover", [0, 0])]);
+    // A restart cuts off the slowest runs.
+    expect(
+        "swim -n 6 --at '3s kill 3' --at '10s restart 3' --until 30s",
+        &[("suspect_first", [10, 0]), ("fail_first", [8, 2]), ("detect_all", [8, 2])],
+    );
+    expect("swim -n 6 --at '3s kill 2' --at '4500ms restart 2' --until 4500ms", &[("suspect_first", [5, 5])]);
+    expect("redis -n 6 --at '3s kill 1' --at '22s restart 1' --until 22s", &[("takeover", [2, 8])]);
+    expect("redis -n 6 --at '3s kill 1' --at '4s restart 1' --until 9s", &[("recovered", [0, 0])]);
+    // A node that has left is not missed, unless it has come back.
+    expect("swim -n 6 --at '3s leave 3' --at '10s kill 3'", &[("suspect_first", [0, 0]), ("detect_all", [0, 0])]);
+    expect("swim -n 6 --at '3s leave 3' --at '6s restart 3' --at '10s kill 3' --until 11s", &[("detect_all", [0, 10])]);
+    // Riak only stages a leave.
+    expect("riak -n 6 --at '3s leave 3' --at '4s kill 3' --until 4001ms", &[("detect_all", [0, 10])]);
     // Heartbeats know no suspicion, and a rumor detects nothing.
     expect("heartbeat --at '3s kill 2' --until 5s", &[("suspect_first", [0, 0]), ("fail_first", [0, 10])]);
-    for flags in
-        ["rumor --at '3s kill 2'", "heartbeat --at '9s kill 2'", "heartbeat --at '1s kill 2' --at '2s restart 2'"]
-    {
+    for flags in ["rumor --at '3s kill 2'", "heartbeat --at '9s kill 2'"] {
         expect(&format!("{flags} --until 5s"), &[("detect_all", [0, 0])]);
     }
 }
