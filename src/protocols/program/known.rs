@@ -10,7 +10,7 @@ use crate::protocol::NodeId;
 use crate::settings::Setup;
 use small_python::{Data, Host, Memory, Program as Code};
 
-/// How many times `on_tick` is called after the write, in case the program only queued it.
+/// How many times `on_tick` is called after the write or the message, in case the program only queued it.
 const TICKS: usize = 3;
 /// The size of the cluster in which the program is tried.
 const NODES: i64 = 4;
@@ -30,27 +30,33 @@ fn unreadable_node(code: &Code) -> Option<i64> {
     let mut memory = code.begin(&mut writer).ok()?;
     let write = [Data::Text(key(NodeId::new(1)).into()), Data::Int(1)];
     code.call(&mut memory, &mut writer, "on_write", &write).ok()?;
-    let mut has_update = holds_update(code, &memory);
-    let ticks = if code.defines("on_tick").is_some() { TICKS } else { 0 };
-    for _ in 0..ticks {
-        code.call(&mut memory, &mut writer, "on_tick", &[]).ok()?;
-        has_update |= holds_update(code, &memory);
-    }
-    // An empty dict is readable: the program has dropped the write, or only passed it on.
-    if !has_update && code.dict_len(&memory, "known") != Some(0) {
+    if !is_readable(code, &mut memory, &mut writer)? {
         return Some(writer.me);
     }
 
     let mut receiver = Sandbox::new(2);
     let mut memory = code.begin(&mut receiver).ok()?;
     code.call(&mut memory, &mut receiver, "on_message", &[Data::Int(writer.me), writer.sent?]).ok()?;
-    (!holds_update(code, &memory) && code.dict_len(&memory, "known").is_none()).then_some(receiver.me)
+    (!is_readable(code, &mut memory, &mut receiver)?).then_some(receiver.me)
 }
 
-fn holds_update(code: &Code, memory: &Memory) -> bool {
-    let mut found = false;
-    code.numbers(memory, "known", &mut |key, version| found |= news(key, version).is_some());
-    found
+/// Lets a node tick, and returns whether its `known` shows the update, or else maps only strings to integers. Such a
+/// node has dropped the update, or still holds it back. Returns `None` if the program crashes.
+fn is_readable(code: &Code, memory: &mut Memory, host: &mut Sandbox) -> Option<bool> {
+    let ticks = if code.defines("on_tick").is_some() { TICKS } else { 0 };
+    let mut has_update = false;
+    let mut readable_entries = 0;
+    for tick in 0..=ticks {
+        if tick > 0 {
+            code.call(memory, host, "on_tick", &[]).ok()?;
+        }
+        readable_entries = 0;
+        code.numbers(memory, "known", &mut |key, version| {
+            has_update |= news(key, version).is_some();
+            readable_entries += 1;
+        });
+    }
+    Some(has_update || code.dict_len(memory, "known") == Some(readable_entries))
 }
 
 /// A host whose clock stands still, which keeps the first message that the program sends.

@@ -230,3 +230,21 @@ def on_write(key, value):
         assert_eq!(measure(&program, "inject 2 pizza"), [None; 4], "{program}");
     }
 }
+
+#[test]
+fn known_is_refused_only_for_what_it_holds() {
+    let lab = Lab::new("known-entries");
+    let program = |stored: &str| {
+        format!(
+            "known = {{'beat': 0}}\npending = {{}}\n\
+             def on_write(key, value):\n    pending[key] = value\n\
+             def on_message(sender, message):\n    for key, value in message.items():\n        known[key] = {stored}\n\
+             def on_tick():\n    for peer in random_peers(1):\n        send(peer, {{**known, **pending}})\n"
+        )
+    };
+    // The write reaches its own node's `known` only when a peer echoes it.
+    lab.write("echo.py", program("value"));
+    assert!(lab.text("run echo.py").contains("had every update"));
+    lab.write("text.py", program("str(value)"));
+    lab.refuses("run text.py", &format!("Node 2 {NEEDS_KNOWN}"));
+}
