@@ -12,6 +12,8 @@ use crate::text::escape_controls;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
+/// The switch without which Redis and Valkey form no cluster.
+const CLUSTER_MODE: &str = "cluster-enabled";
 /// The maximum number of skipped directory entries that a warning lists.
 const MAX_SKIPPED_NAMES: usize = 50;
 /// Files that macOS and Windows add to directories. No user put them there, so no warning names them.
@@ -99,7 +101,7 @@ impl Config {
     /// Reads `files` as one configuration, in which later files override earlier ones.
     ///
     /// Without `product`, fails unless the files identify exactly one supported product, with gossip turned on.
-    /// Always fails if a decisive setting is invalid, or differs between the branches of a template.
+    /// Always fails if a decisive setting is invalid or unresolved, or differs between the branches of a template.
     pub fn read(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
         let (files, skipped) = split_skipped(files);
         let mut result = Self::read_texts(&files, product);
@@ -137,8 +139,8 @@ impl Config {
             |entry: &Entry| entry.origin.format == Format::Lines && entry.origin.layer != Layer::Environment;
         let is_excerpt = found.candidates.is_empty() || product.is_some() && input.entries.iter().all(is_assignment);
         let reader = Reader { schema, signatures: &signatures, programs: &programs, is_excerpt };
-        let branch = reader.agreed_branch(files, product.is_some())?;
         let mut matcher = reader.run(&input);
+        let branch = reader.agreed_branch(files, &matcher, product.is_some())?;
         // Branches that share a line, such as `{% if a %}5{% else %}5{% endif %}`, cannot be read together.
         if let Some(alone) = branch.as_ref().map(|branch| reader.run(branch))
             && (matcher.invalid.is_some() || difference(&matcher.depends_on, &alone.depends_on).is_some())
@@ -198,10 +200,11 @@ impl Reader<'_> {
     /// Returns one rendering of a template in which gossip is on, or `None` if there is none.
     ///
     /// Fails unless all such renderings have the same valid decisive settings. Also fails if gossip is off in another
-    /// one, unless the user `has_chosen` the product.
-    fn agreed_branch(&self, files: &[File], has_chosen: bool) -> Result<Option<Input>, Refusal> {
+    /// one, unless the user `has_chosen` the product. `whole` has read all branches together.
+    fn agreed_branch(&self, files: &[File], whole: &Matcher, has_chosen: bool) -> Result<Option<Input>, Refusal> {
         let mut agreed: Option<(Vec<Dependency>, Input)> = None;
         let mut can_be_off = false;
+        let sets_cluster_mode = whole.switch(CLUSTER_MODE) == Some(true);
         for rendering in renderings(files) {
             let input = unwrap(&rendering, self.programs).map_err(|message| Refusal::new(message, Vec::new()))?;
             // A condition around the whole file only decides whether the file exists.
@@ -209,13 +212,17 @@ impl Reader<'_> {
                 continue;
             }
             let Matcher { invalid, off, depends_on, .. } = self.run(&input);
-            let error = invalid.or_else(|| difference(&agreed.as_ref().filter(|_| off.is_none())?.0, &depends_on));
+            // Cluster mode is assumed for an excerpt, but not for a branch that leaves out the template's switch.
+            let is_assumed = |it: &Dependency| it.setting == CLUSTER_MODE && it.source == Source::Assumed;
+            let is_off = off.is_some() || sets_cluster_mode && depends_on.iter().any(is_assumed);
+            let error = invalid.or_else(|| difference(&agreed.as_ref().filter(|_| !is_off)?.0, &depends_on));
             if let Some(message) = error {
                 return Err(Refusal::new(message, Vec::new()));
             }
-            match off {
-                Some(_) => can_be_off = true,
-                None => agreed = agreed.or(Some((depends_on, input))),
+            if is_off {
+                can_be_off = true;
+            } else {
+                agreed = agreed.or(Some((depends_on, input)));
             }
         }
         if can_be_off && agreed.is_some() && !has_chosen {

@@ -23,7 +23,7 @@ const MAX_NAMED: usize = 12;
 const MAX_OVERRIDDEN: usize = 3;
 /// The maximum number of unknown keys to list. The rest count as unrelated settings.
 const MAX_UNKNOWN_LINES: usize = 50;
-/// A value with one of these characters was cut out of a pattern, as in `sed 's/--flag .*/--flag 5s/'`.
+/// In a script, a value with one of these characters was cut out of a pattern, as in `sed 's/--flag .*/--flag 5s/'`.
 const PATTERN_SYNTAX: [char; 4] = ['/', '*', '\\', '|'];
 
 /// Everything that the reader knows about a product.
@@ -79,7 +79,7 @@ pub struct Matcher<'a> {
     pub locked: BTreeSet<&'static str>,
     /// Warnings about the lines that mention a setting but were not understood.
     pub unread: Vec<String>,
-    /// The error for the first decisive setting whose value is invalid. With one, there is no answer.
+    /// The error for the first decisive setting whose value is invalid or unresolved. With one, there is no answer.
     pub invalid: Option<String>,
     input: &'a Input,
     /// The input entries that belong to this product, by their index in the input. Each entry's `keys` also lists its
@@ -295,7 +295,9 @@ impl<'a> Matcher<'a> {
         let mut winner: Option<(T, String)> = None;
         // Why the value that takes precedence is invalid, if it is.
         let mut invalid = None;
-        let mut has_invalid_number = false;
+        // Whether that value is a number or a variable, rather than mere words.
+        let mut is_value = false;
+        let mut is_in_script = None;
         let (mut taken, mut overridden) = (Vec::new(), Vec::new());
         for index in self.select(paths).into_iter().rev() {
             let entry = &self.entries[&index];
@@ -310,13 +312,16 @@ impl<'a> Matcher<'a> {
                 continue;
             }
             let value = entry.value.clone();
-            let parsed = if entry.is_unresolved() { Err(messages::UNRESOLVED.to_string()) } else { parse(&value) };
+            let is_unresolved = entry.is_unresolved();
+            let is_pattern =
+                value.contains(PATTERN_SYNTAX) && *is_in_script.get_or_insert_with(|| self.is_in_script(entry.name()));
+            let parsed = if is_unresolved { Err(messages::UNRESOLVED.to_string()) } else { parse(&value) };
             match (parsed, &winner) {
                 _ if value.is_empty() => self.list(index, None, Fate::Ignored { why: messages::EMPTY.to_string() }),
                 (Err(why), _) => {
                     self.reject_entry(index, None, &why);
-                    if winner.is_none() && why != messages::UNRESOLVED && !value.contains(PATTERN_SYNTAX) {
-                        has_invalid_number |= value.contains(|c: char| c.is_ascii_digit());
+                    if winner.is_none() && !is_pattern {
+                        is_value |= is_unresolved || value.contains(|c: char| c.is_ascii_digit());
                         invalid.get_or_insert(why);
                     }
                 }
@@ -329,7 +334,7 @@ impl<'a> Matcher<'a> {
             }
         }
         // Beside a valid value, mere words are more likely a script's message, as in `echo "Use --flag to …"`.
-        let is_meant = has_invalid_number || winner.is_none();
+        let is_meant = is_value || winner.is_none();
         if let Some(why) = invalid.filter(|_| is_meant && DECISIVE.contains(&knob)) {
             self.refuse(setting, &why);
         }
@@ -340,7 +345,7 @@ impl<'a> Matcher<'a> {
         Some(parsed)
     }
 
-    /// Records that the decisive `setting` has an invalid value.
+    /// Records that the decisive `setting` has an invalid or unresolved value.
     fn refuse(&mut self, setting: &str, why: &str) {
         self.invalid.get_or_insert_with(|| fill(messages::INVALID, &[&as_typed(setting), why]));
     }

@@ -157,7 +157,7 @@ fn the_error_for_an_unsupported_product_suggests_the_product_flag() {
 #[ignore = "slow"]
 fn wildcards_in_file_arguments_are_expanded() {
     assert_eq!(advise("h?l-*.hcl").unwrap(), advise("hcl-a.hcl hcl-c.hcl").unwrap());
-    assert_eq!(advise("folder-m*/*.conf").unwrap(), advise("folder-mixed/redis.conf").unwrap());
+    assert_eq!(advise("folder-m*/*.cfg").unwrap(), advise("folder-mixed/node.cfg").unwrap());
     assert_eq!(lab("summarize csv-s*.csv").unwrap(), lab("summarize csv-saved-a.csv").unwrap());
     assert!(lab("summarize runs-*.csv").unwrap_err().contains("No file matches runs-*.csv."));
     assert!(lab("replay hcl-*.hcl").unwrap_err().contains("matches 2 files"));

@@ -1,4 +1,4 @@
-//! The reader gives no answer for a decisive value that is invalid, or that differs between a template's branches.
+//! The reader gives no answer for a decisive value that is invalid or unresolved, or that differs between a template's branches.
 
 use gossip_workshop::advise::{Config, File, Refusal};
 
@@ -34,6 +34,7 @@ fn an_invalid_decisive_value_is_refused_in_every_product() {
         assert!(read(&line.replace('#', valid), Some(product)).is_ok(), "{line}");
         assert_refused(&line.replace('#', "soon"), product, "whose value cannot be used");
     }
+    assert_refused("cluster-enabled yes\ncluster-node-timeout 2*1000", "redis", "whose value cannot be used");
     assert_refused("cluster-enabled maybe", "redis", "cluster-enabled, whose value cannot be used");
     assert_refused(
         "{% if a %}\ncluster-node-timeout 2s\n{% else %}\ncluster-node-timeout 15000\n{% endif %}",
@@ -44,10 +45,9 @@ fn an_invalid_decisive_value_is_refused_in_every_product() {
 }
 
 #[test]
-fn a_script_that_computes_or_mentions_a_value_is_not_refused() {
+fn a_script_that_edits_or_mentions_a_value_is_not_refused() {
     for line in [
-        "redis-server --cluster-node-timeout `cat timeout`",
-        "printf 'cluster-node-timeout %d\\n' 5000",
+        "sed -i 's/--cluster-node-timeout .*/--cluster-node-timeout 5000/' start.sh",
         "redis-server --cluster-node-timeout 5000\necho \"Use --cluster-node-timeout to change it\"",
     ] {
         assert!(read(&format!("#!/bin/sh\n{line}"), Some("redis")).is_ok(), "{line}");
@@ -113,8 +113,27 @@ fn conditions_that_decide_nothing_are_accepted() {
 
 #[test]
 fn gossip_that_only_some_branches_turn_on_needs_the_product_to_be_chosen() {
-    let text = "appendonly yes\n{% if a %}\ncluster-enabled yes\ncluster-node-timeout 5000\n{% endif %}";
-    let refusal = read(text, None).unwrap_err();
-    assert!(refusal.off && refusal.problem.message.contains("only some branches"), "{refusal:?}");
-    assert_eq!(read(text, Some("redis")).unwrap().reading.knobs["node-timeout"], "5s");
+    for rest in ["appendonly yes", "port 6379"] {
+        let text = format!("{{% if a %}}\ncluster-enabled yes\ncluster-node-timeout 5000\n{{% endif %}}\n{rest}");
+        let refusal = read(&text, None).unwrap_err();
+        assert!(refusal.off && refusal.problem.message.contains("only some branches"), "{refusal:?}");
+        assert_eq!(read(&text, Some("redis")).unwrap().reading.knobs["node-timeout"], "5s");
+    }
+}
+
+#[test]
+fn an_unresolved_decisive_value_is_refused_unless_it_has_a_default() {
+    for text in [
+        "cluster-node-timeout {{ t }}",
+        "cluster-node-timeout $T",
+        "cluster-node-timeout 5000\ncluster-node-timeout $T",
+        "{% if a %}\ncluster-node-timeout 5000\n{% else %}\ncluster-node-timeout {{ t }}\n{% endif %}",
+        "#!/bin/sh\nredis-server --cluster-node-timeout `cat timeout`",
+        "#!/bin/sh\nprintf 'cluster-node-timeout %d\\n' 5000",
+    ] {
+        assert_refused(text, "redis", "does not resolve");
+    }
+    for text in ["cluster-node-timeout ${T:-5000}", "cluster-node-timeout 5000\ncluster-ping-interval $T"] {
+        assert_eq!(read(text, Some("redis")).expect(text).reading.knobs["node-timeout"], "5s");
+    }
 }

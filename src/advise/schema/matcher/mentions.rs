@@ -215,6 +215,15 @@ impl Matcher<'_> {
         !self.lines_with(&|word| needle.is_in(word)).is_empty()
     }
 
+    /// Whether a line passes this key to a script's command, such as `sed`.
+    pub(super) fn is_in_script(&self, key: &str) -> bool {
+        let needle = Needle::new(key);
+        let is_command = |word: &Word| COMMANDS.split(' ').any(|command| command == word.text);
+        code_lines(&self.input.text).iter().map(|line| words(line)).any(|words| {
+            words.iter().any(|word| needle.is_in(word)) && (runs_sed(&words) || words.iter().any(is_command))
+        })
+    }
+
     /// Returns a warning for each line that mentions a setting of the answer and that no entry accounts for.
     pub(super) fn unread_lines(&self) -> Vec<String> {
         let settings = self.depends_on.iter().filter(|it| !NOT_KEYS.contains(&it.setting.as_str()));
