@@ -84,17 +84,21 @@ fn drop_ignored_topology(setup: &mut Setup) {
     };
 }
 
-/// Repairs what a release could save, but a person may no longer write. Returns whether a program was left out.
-pub fn migrate_saved(setup: &mut Setup) -> bool {
-    // These protocols would refuse the value in `inject 1 -5`, so it stays the range that it was.
-    if INJECT_WITHOUT_VALUE.contains(&setup.protocol.as_str()) {
-        let in_branches = setup.branches.iter_mut().flat_map(|branch| &mut branch.commands);
-        for timed in setup.commands.iter_mut().chain(in_branches) {
-            if let Some(("inject", range)) = negative::former_range(timed) {
-                *timed = range;
-            }
+/// Rewrites `inject 1 -5` as the range `1-5` if the protocol's `inject` takes no value.
+pub fn join_inject_ranges(setup: &mut Setup) {
+    if !INJECT_WITHOUT_VALUE.contains(&setup.protocol.as_str()) {
+        return;
+    }
+    let in_branches = setup.branches.iter_mut().flat_map(|branch| &mut branch.commands);
+    for timed in setup.commands.iter_mut().chain(in_branches) {
+        if let Some(("inject", range)) = negative::former_range(timed) {
+            *timed = range;
         }
     }
+}
+
+/// Repairs what a release could save, but a person may no longer write. Returns whether a program was left out.
+pub fn migrate_saved(setup: &mut Setup) -> bool {
     // The page kept the program when the user chose another protocol.
     let has_unused_program = setup.has_unused_program();
     if has_unused_program {
@@ -107,6 +111,7 @@ pub fn migrate_saved(setup: &mut Setup) -> bool {
 /// whether the run was written for a replaced model, so that its result may have changed.
 pub fn migrate(setup: &mut Setup, format: u32) -> bool {
     drop_ignored_topology(setup);
+    join_inject_ranges(setup);
     let mut had_replaced_model = format < OLDEST_CURRENT_FORMAT;
     setup.knobs.retain(|name, value| {
         let Some(setting) = retired(&setup.protocol, name, value) else { return true };

@@ -155,3 +155,27 @@ fn a_wildcard_skips_hidden_files_and_takes_brackets_literally() {
     assert_eq!(lab.json("run --scenario '*week [3].g**'")["nodes"], 7);
     assert_eq!(lab.json("run --scenario './.*.gossip'")["nodes"], 9);
 }
+
+#[test]
+fn an_inject_that_takes_no_value_has_a_range() {
+    let lab = Lab::new("inject-range");
+    for protocol in ["push-sum", "heartbeat", "heartbeats"] {
+        lab.write("range.gossip", format!("gossip 8; protocol {protocol}; nodes 6; at 1s inject 1 -5"));
+        let digest = |flags: &str| lab.json(&format!("run {flags} --until 3s"))["digest"].as_str().unwrap().to_string();
+        let range = digest(&format!("{protocol} -n 6 --at '1s inject 1-5'"));
+        assert_eq!(digest("range.gossip"), range);
+        assert_eq!(digest(&format!("{protocol} -n 6 --at '1s inject 1 -5'")), range);
+    }
+}
+
+#[test]
+fn a_topology_is_kept_for_another_protocol_or_reported_as_left_out() {
+    let lab = Lab::new("file-topology");
+    lab.write("line.gossip", "gossip 6; protocol cassandra; nodes 5; topology line; at 0s inject 1");
+    let (out, err) = lab.exits(0, "run line.gossip --protocol rumor --json");
+    // The digest is that of the last release.
+    assert!(out.contains("0682044b441a126b") && !err.contains("left out"), "{out}{err}");
+    for task in ["run", "replay"] {
+        assert!(lab.exits(0, &format!("{task} line.gossip --until 1s")).1.contains("topology was left out"), "{task}");
+    }
+}

@@ -88,7 +88,8 @@ fn a_stored_run_with_an_ignored_topology_opens_as_a_mesh() {
     ] {
         lab.write("stored.gossip", format!("gossip 8; {statements}"));
         let (out, err) = lab.exits(0, "replay stored.gossip --until 10s");
-        assert!(out.lines().next().unwrap().contains("nodes, mesh, seed") && err.is_empty(), "{out}{err}");
+        assert!(out.lines().next().unwrap().contains("nodes, mesh, seed"), "{out}");
+        assert!(err.contains("topology was left out") && err.lines().count() == 1, "{err}");
         assert!(out.ends_with(&format!("digest {digest}\n")), "{out}");
     }
     assert_eq!(lab.json("run stored.gossip --at '2s kill Cy'")["commands"][1], "2s kill 3");
