@@ -2,7 +2,7 @@
 //!
 //! Each run is appended to `FILE.partial` when it ends. `FILE` is replaced, by a rename, only when all have ended.
 
-use super::{AFTER, ANSWER_COLUMNS, BEFORE, EARLY_METRICS, ERROR, Outcomes, SeedResult, Sweep};
+use super::{AFTER, BEFORE, EARLY_METRICS, ERROR, Outcomes, SeedResult, Sweep};
 use crate::cli::console::{Crashes, ProgramError};
 use crate::cli::output::csv_error;
 use crate::cli::report::{delays_in, digest};
@@ -12,10 +12,10 @@ use crate::lab::grid::Cell;
 use crate::lab::metrics::METRICS;
 use crate::settings::Setup;
 use crate::sim::scenario;
-use crate::text::text_cell;
+use crate::text::{normalize, text_cell};
 use csv::Writer;
 use std::fs::{self, File};
-use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
+use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
@@ -154,19 +154,16 @@ impl<'a> RunsFile<'a> {
     }
 }
 
-/// Refuses an existing file, unless it is empty or starts with a header that `--each` writes.
+/// Refuses an existing file, unless it is empty or has a header that `--each` writes.
 pub fn check_replaceable(path: &Path) -> Result<(), Problem> {
     if !is_regular_file(path) {
         return Ok(());
     }
-    let mut header = Vec::new();
+    let mut start = Vec::new();
     File::open(path)
-        .and_then(|file| BufReader::new(file.take(MAX_HEADER_BYTES)).read_until(b'\n', &mut header))
+        .and_then(|file| file.take(MAX_HEADER_BYTES).read_to_end(&mut start))
         .map_err(|error| unwritable(path, &error, None))?;
-    let header = String::from_utf8_lossy(&header);
-    let names: Vec<_> = header.trim_end().split(',').collect();
-    let has_runs = names.windows(AFTER.len()).any(|columns| columns == AFTER);
-    if header.is_empty() || names.starts_with(&BEFORE[0]) && (has_runs || names.ends_with(&ANSWER_COLUMNS)) {
+    if start.is_empty() || super::read::has_header(&normalize(&String::from_utf8_lossy(&start))) {
         return Ok(());
     }
     let name = input::printable(path);

@@ -50,6 +50,11 @@ fn a_sweep_replaces_no_file_but_that_of_a_sweep() {
     for (flags, file) in [("", "empty.csv"), ("--answers", "sweep.csv"), ("", "sweep.csv")] {
         lab.text(&format!("sweep --runs 3 {flags} --each {file}"));
         assert_eq!(lab.read(file).lines().count(), 4);
+        // A spreadsheet saves the header with a byte order mark and quotes.
+        let header = lab.read(file).lines().next().unwrap().replace(',', "\";\"");
+        lab.write("resaved.csv", format!("\u{feff}\"{header}\"\r\n"));
+        lab.text("sweep --runs 3 --each resaved.csv");
+        assert_eq!(lab.read("resaved.csv").lines().count(), 4);
     }
 }
 
