@@ -2,7 +2,7 @@
 
 use super::Registry;
 use crate::lab::{self, Until};
-use crate::settings::Setup;
+use crate::settings::{Setup, command_name};
 use crate::sim::command::Timed;
 use crate::time::{Duration, Instant};
 
@@ -19,15 +19,10 @@ impl Registry {
             setup.commands = lab::with_update(std::mem::take(&mut setup.commands));
             return;
         };
-        let writes = [Some("inject"), command_name(write)];
-        if !setup.commands.iter().any(|timed| writes.contains(&command_name(timed))) {
+        if !setup.has_inject() && !command_name(write).is_some_and(|name| setup.has_command(name)) {
             setup.commands.insert(0, write.into());
         }
     }
-}
-
-fn command_name(timed: &str) -> Option<&str> {
-    timed.split_whitespace().nth(1)
 }
 
 /// Returns `false` for a program that has no `on_write`, such as one for the challenges `members` and `push-sum`.
