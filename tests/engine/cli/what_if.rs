@@ -94,3 +94,15 @@ fn without_commands_the_pages_experiment_is_played() {
     // The page compares detectors in 20 nodes, where all-to-all heartbeats show their cost.
     assert_eq!(lab.json("what-if heartbeat --change protocol=swim --runs 1")["after"]["nodes"], 20);
 }
+
+#[test]
+fn a_command_that_sets_the_changed_setting_counts_only_before_the_change() {
+    let lab = Lab::new("what-if-commanded");
+    let report = |flags: &str| lab.json(&format!("what-if -n 8 --runs 2 --change fanout=4 {flags}"));
+    let commanded = report("--at '5s set fanout 2' --suggested");
+    let expected = report("--set fanout=2");
+    assert_ne!(commanded["before"]["samples"], commanded["after"]["samples"]);
+    for side in ["before", "after"] {
+        assert_eq!(commanded[side]["samples"], expected[side]["samples"], "{side}");
+    }
+}
