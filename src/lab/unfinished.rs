@@ -5,7 +5,7 @@
 
 use super::metrics::{METRICS, Values};
 use super::what_if::{Model, outages};
-use crate::sim::command::{Command, Selection};
+use crate::sim::command::{Command, LONGEST_ROLL, Selection};
 use crate::time::Instant;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -96,6 +96,11 @@ impl Ranking {
             // A restart could come before any reaction.
             let mut commands = model.commands.clone();
             commands.retain(|timed| !matches!(timed.command, Command::Restart(..)));
+            for timed in &mut commands {
+                if let Command::Rolling(rolling) = &mut timed.command {
+                    rolling.down = LONGEST_ROLL;
+                }
+            }
             let Ok(mut run) = model.start_with(model.settings.seed, commands) else { return false };
             let deadline = self.stages.last().map_or(Instant::ZERO, |stage| stage.at) + model.time_scale();
             while run.tally().outage.suspected.or(run.tally().outage.failed).is_none() && run.happen(deadline) {}

@@ -74,6 +74,8 @@ fn a_time_is_unfinished_only_if_its_outcome_was_due() {
     expect("swim -n 6 --at '3s kill 2' --at '4500ms restart 2' --until 4500ms", &[("suspect_first", [5, 5])]);
     expect("redis -n 6 --at '3s kill 1' --at '22s restart 1' --until 22s", &[("takeover", [2, 8])]);
     expect("redis -n 6 --at '3s kill 1' --at '4s restart 1' --until 9s", &[("recovered", [0, 0])]);
+    // The first of these seeds sees no suspicion.
+    expect("swim -n 6 --seed 3 --at '3s rolling 2 1 1s 1500ms' --until 20s", &[("suspect_first", [4, 6])]);
     // A node that has left is not missed, unless it has come back.
     expect("swim -n 6 --at '3s leave 3' --at '10s kill 3'", &[("suspect_first", [0, 0]), ("detect_all", [0, 0])]);
     expect("swim -n 6 --at '3s leave 3' --at '6s restart 3' --at '10s kill 3' --until 11s", &[("detect_all", [0, 10])]);
