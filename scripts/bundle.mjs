@@ -79,7 +79,8 @@ const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${loa
 const hashTag = `<meta name="source-hash" content="${process.env.SOURCE_HASH ?? ''}">
   <meta name="engine-hash" content="${process.env.ENGINE_HASH ?? ''}">`;
 /** Zopfli writes gzip that is up to 5% smaller, but it is slow. @param {Uint8Array | string} data */
-const compress = async (data) => (process.argv.includes('--fast') ? gzipSync(data) : zopfli(Buffer.from(data), { numiterations: 2 }));
+const compress = async (data) =>
+  process.argv.includes('--fast') ? gzipSync(data) : zopfli(Buffer.from(data), { numiterations: 2, blocksplittingmax: 0 });
 // The page runs the copy that is minified into its worker. This one is for unpack-engine.mjs.
 const extractable = packed('bindings', await compress(await readFile(`${root}/${bindings}`)));
 const blocks = [packed('engine', await compress(wasm)), extractable];
