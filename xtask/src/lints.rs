@@ -80,6 +80,6 @@ mod tests {
             include_str!("../../.github/workflows/platforms.yml")
         );
         let defaults: Vec<_> = workflows.lines().filter_map(|line| line.split("rustup default ").nth(1)).collect();
-        assert_eq!(defaults, [version; 3]);
+        assert_eq!(defaults, [version; 2]);
     }
 }
