@@ -5,7 +5,7 @@ use crate::args::{ClusterArgs, read_program};
 use crate::clock::Clock;
 use crate::protocols::PROTOCOLS;
 use gossip_workshop::member::{Entry, Member, Wish};
-use gossip_workshop::protocol::{NodeId, Start};
+use gossip_workshop::protocol::{NodeId, Start, TopologyUse};
 use gossip_workshop::registry::Problems;
 use gossip_workshop::settings::{Settings, Setup};
 use std::collections::BTreeMap;
@@ -67,8 +67,9 @@ fn setup(args: &ClusterArgs, entry: &Entry, me: u32, address_book: &AddressBook)
     }
     knobs.extend(args.set.iter().cloned());
     let neighbors: Vec<String> = address_book.all().keys().map(u32::to_string).collect();
-    // Membership protocols discover their peers, so they are not limited to the configured neighbors.
-    let topology = if entry.has_members() { "mesh".into() } else { format!("lists {me}:{}", neighbors.join(",")) };
+    // Nodes that discover their peers, or contact a fixed server, are not limited to the configured neighbors.
+    let has_topology = entry.topology == TopologyUse::Used;
+    let topology = if has_topology { format!("lists {me}:{}", neighbors.join(",")) } else { "mesh".into() };
     Ok(Setup {
         protocol: entry.info.name.into(),
         nodes: nodes.to_string(),
