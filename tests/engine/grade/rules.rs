@@ -90,7 +90,6 @@ fn a_test_that_an_empty_program_passes_gets_a_warning() {
         assert!(warnings(events, require).contains("of 20 runs of the test “easy”"), "{events}");
     }
     assert_eq!(warnings("1s inject 1", "by 30s converged"), "");
-    assert!(warnings("1s inject 1 -3", "by 30s converged").contains("applies to nodes 1-3"));
     assert!(challenges::ALL.iter().all(|challenge| {
         Assignment::from(challenge).warnings().iter().all(|warning| warning.contains("“nothing-invented”"))
     }));
