@@ -144,13 +144,17 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     let mut measures: Vec<_> = modeled.filter(|one| declared.is_some() || !is_load(one)).map(ask).collect();
     adapt(&mut measures, [before, after]);
     // A larger cluster sends more in total even if the load on each node is constant. During a spread, though, the
-    // load would seem to fall, because more of the nodes are still waiting for the update. A protocol whose
-    // nodes send regardless declares the load itself.
+    // average load would seem to fall, because more of the nodes are still waiting for the update, so the peak is
+    // measured instead. A protocol whose nodes send regardless declares the load itself.
     let is_spread = measures.iter().any(|asked| asked.id.action() == Some(Action::Inject));
     let [has_rate, has_load] =
         [Measure::Messages, Measure::MessagesPerNode].map(|id| measures.iter().any(|asked| asked.id == id));
-    if setting == "nodes" && has_rate && !has_load && (!is_spread || impacts.iter().any(is_load)) {
-        measures.push(asked(Measure::MessagesPerNode, Role::Cost));
+    if setting == "nodes" && has_rate && !has_load {
+        if !is_spread || impacts.iter().any(is_load) {
+            measures.push(asked(Measure::MessagesPerNode, Role::Cost));
+        } else if !impacts.iter().any(|impact| is_peak(&impact)) {
+            measures.push(asked(Measure::BusiestNode, Role::Cost));
+        }
     }
     // Under a stop rule, a higher rate may only mean that the same messages are sent sooner. Another update, or
     // the wait for a later command, would add messages that are no part of the spread.

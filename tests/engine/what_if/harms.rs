@@ -48,6 +48,18 @@ fn a_central_server_is_charged_with_its_load() {
     assert!(gossip < 10.0 && server == 2.0 * 99.0, "{gossip} and {server}");
 }
 
+/// Under push gossip, the most messages that one node receives in a round grow like ln n / ln ln n (balls into bins).
+#[test]
+fn a_larger_cluster_is_charged_with_the_load_on_its_busiest_node() {
+    let growth = |protocol: &str| {
+        let answer = answer(&format!("--preset classroom --protocol {protocol} -n 50 --change nodes=500 --runs 8"));
+        let [small, large] = medians(&answer, "busiest-node");
+        large / small
+    };
+    assert!(growth("rumor") < 2.0);
+    assert_eq!(growth("central"), 499.0 / 49.0);
+}
+
 #[test]
 fn a_value_above_its_cap_names_the_value_that_takes_effect() {
     let cap = |arguments: &str| answer(&format!("{arguments} --runs 1"))["cap"].clone();

@@ -41,7 +41,7 @@ async function change(name, value) {
 
 async function reveal() {
   if (app.gate.can('revealResults')) await press('revealResults');
-  await until(() => /^With /.test(caption()));
+  await until(() => /^With |× the nodes/.test(caption()));
 }
 
 async function findFailure() {
@@ -162,7 +162,7 @@ test('at 50 nodes and 30% loss, the stage plays a run that ends in the median ro
   assert.deepEqual([lastRound('old'), lastRound('new')], [before, after]);
 });
 
-test('the verdict says when a shape has ended the stop rule, and when only the number of nodes adds traffic', async () => {
+test('the verdict says when a shape has ended the stop rule, and tells a size as scaling', async () => {
   await lecture(openingAt(20), []);
   await change('topology', 'ring');
   await reveal();
@@ -171,7 +171,13 @@ test('the verdict says when a shape has ended the stop rule, and when only the n
   await lecture(scenario('protocol swim; nodes 12'), ['kill 5']);
   await change('nodes', '50');
   await reveal();
-  assert.ok(caption().endsWith(words.whatIf.flatLoad), caption());
+  assert.match(caption(), /^4\.2× the nodes: .+ time, and (the same|1\.1× the) load per node\.$/);
+  assert.doesNotMatch(textOf('.pairs'), /Gain|Cost/);
+  // Each client polls the server once a second, so its load grows from 2 × 19 to 2 × 199 messages.
+  await lecture(scenario('protocol central; nodes 20'), ['inject 1 pizza']);
+  await change('nodes', '200');
+  await reveal();
+  assert.match(caption(), /^10× the nodes: .+ time, and 10× the load on the busiest node\.$/);
 });
 
 test('the run on stage has the result of its sample, also where the seed draws the victim or the keys', async () => {

@@ -1,0 +1,66 @@
+/** Tells a change of size as ratios, because growth with the size is neither a gain nor a cost. */
+import { words } from '../../../words/words.js';
+import { hasChanged } from './findings.js';
+import { figure, isUnclear, restsOn } from './wording.js';
+
+/** @import { Compared, Finding } from './wording.js' */
+
+const LOADS = ['busiest-node', 'messages-per-node'];
+
+/**
+ * Returns the measures that show how a system scales: its time, if it has one, and its load. Empty for other settings.
+ * @template {Finding} One
+ * @param {string} name The setting.
+ * @param {One[]} findings
+ */
+export function scalingMeasures(name, findings) {
+  const time = findings.find(({ asked }) => !asked.is_harm && ['seconds', 'rounds'].includes(asked.unit));
+  const load = findings.find(({ asked }) => LOADS.includes(asked.id));
+  if (name !== 'nodes' || !load) return [];
+  return time ? [time, load] : [load];
+}
+
+/**
+ * Returns the new figure divided by the old one; NaN if the runs differ in whether they finish.
+ * @param {Compared} finding
+ */
+function ratioOf({ comparison }) {
+  if (restsOn(comparison, 'finished')) return NaN;
+  const medians = [comparison.before.value ?? NaN, comparison.after.value ?? NaN];
+  const [before, after] = restsOn(comparison, 'mean') ? comparison.means : medians;
+  return after / before;
+}
+
+/**
+ * Returns the measures whose ratios answer a change. Empty if they would hide a harm, or a figure has no ratio.
+ * @param {string} name The setting.
+ * @param {Compared[]} findings
+ */
+export function scalingOf(name, findings) {
+  const measures = scalingMeasures(name, findings);
+  const isHarmed = findings.some((one) => (one.asked.is_harm || one.asked.id === 'missed') && hasChanged(one));
+  return !isHarmed && measures.map(ratioOf).every((ratio) => ratio > 0 && ratio < Infinity) ? measures : [];
+}
+
+/**
+ * Returns a ratio to two digits; '' if the figures are the same.
+ * @param {Compared} finding
+ */
+function factorText(finding) {
+  const ratio = Number(ratioOf(finding).toPrecision(2));
+  const isSame = finding.comparison.verdict === 'same' && !isUnclear(finding.comparison);
+  return isSame || ratio === 1 ? '' : figure(ratio);
+}
+
+/**
+ * @param {import('./experiment.js').Choice} change
+ * @param {Compared[]} measures As `scalingOf` returns them.
+ */
+export function scalingText({ value, initial }, measures) {
+  const say = words.whatIf.scaling;
+  const clauses = measures.map((one) => {
+    const factor = factorText(one);
+    return LOADS.includes(one.asked.id) ? say.load(factor, one.asked.id === 'busiest-node') : say.time(factor);
+  });
+  return say.sentence(figure(Number(value) / Number(initial)), clauses);
+}
