@@ -102,13 +102,18 @@ test('the run takes commands until a setting changes, and a trial takes none', a
   }
 });
 
-test('Keep this setting replays the user’s own commands, and Previous run drops the setting', async () => {
+test('Keep this setting replays the user’s own commands, and one Undo takes it back', async () => {
   const before = await lecture(scenario('protocol dynamo; nodes 8'), ['put 1 cart milk', 'put 2 cart eggs']);
   await change('loss', '10%');
   await press('keepSetting');
-  assert.deepEqual(standing(), { ...before, knobs: { ...before.knobs, loss: '10%' } });
+  assert.deepEqual(standing(), { ...before, knobs: { ...before.knobs, loss: '10%' }, undo: undefined });
   assert.ok(state.is('closed'));
-  await press('goBack');
+  // Another question, which is not kept, leaves that step of Undo in place.
+  await change('loss', '30%');
+  await press('closeWhatIf');
+  await frame(0);
+  assert.equal(textOf('#top > [data-action=undo]'), 'Undo: packet loss 10%');
+  await press('undo');
   assert.deepEqual(standing(), before);
 });
 
