@@ -212,10 +212,8 @@ pub fn of_registry(registry: &Registry) -> Catalog {
     let named = |&(name, label, help): &(&'static str, &'static str, &'static str)| Named { name, label, help };
     let protocols = registry.entries().iter().map(|entry| {
         let Info { messages, deeds, groups, .. } = entry.info;
-        describe(
-            entry,
-            Description { messages: messages.into(), deeds: deeds.into(), groups: groups.into(), ring: None },
-        )
+        let (messages, deeds, groups) = (messages.into(), deeds.into(), groups.into());
+        describe(entry, Description { messages, deeds, groups, ring: None, trade_offs: Vec::new() })
     });
     Catalog {
         limits: Limits { nodes: [1, MAX_NODES], nodes_on_page: [1, MAX_NODES_ON_PAGE], seed: [0, u32::MAX] },

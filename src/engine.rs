@@ -133,6 +133,8 @@ pub struct Description<'a> {
     pub groups: Cow<'a, [Group<'a>]>,
     /// The hash ring, if the protocol has one. Known only for a run, not in the static catalog.
     pub ring: Option<Ring>,
+    /// The settings for which the protocol declares a [trade-off](crate::report::TradeOff). Known only for a run.
+    pub trade_offs: Vec<&'static str>,
 }
 
 /// One node's state, for the inspector.
@@ -353,6 +355,7 @@ impl<P: Protocol> Engine for Run<P> {
             deeds: protocol.deeds(),
             groups: protocol.groups(),
             ring: protocol.ring(),
+            trade_offs: protocol.reporter().trade_offs().iter().map(|trade_off| trade_off.setting).collect(),
         }
     }
 

@@ -18,8 +18,10 @@
  * @property {() => Promise<void>} [read]  Four times a second, if the run has moved: for curves and tables, which cost more.
  * @property {() => number | undefined} [tempo]  A factor on the run's speed. The first part that gives one decides.
  * @property {() => Record<string, unknown>} [remember]  The part's state as JSON, under its name, to save with the run.
- * @property {(state: Record<string, any>, migrate: import('./session/reload.js').Migrate) => void} [recall]  Receives
- *   that state when the saved run is opened again. Any setup in it must pass through `migrate`.
+ * @property {(state: Record<string, any>) => void} [recall]  Receives that state when the saved run is opened again.
+ * @property {() => Record<string, unknown>} [rememberOpen]  Like `remember`, for what only a reload brings back.
+ * @property {(state: Record<string, any>, migrate: import('./session/reload.js').Migrate) => void} [reopen]  Receives
+ *   that state after a reload. Any setup in it must pass through `migrate`.
  * @property {() => void} [restyle]  Another theme or text size.
  * @property {() => void} [captionChanged]  A new caption is about to be fitted into its line.
  * @property {() => string} [headline]  A caption that replaces even the activity's; '' = nothing to say.

@@ -1932,7 +1932,9 @@ export type ProtocolEntry = {
   /** The node groups. A node's `group` is an index into this list. */
   groups: Array<Group>,
   /** The hash ring, if the protocol has one. Known only for a run, not in the static catalog. */
-  ring: Ring | null, };
+  ring: Ring | null,
+  /** The settings for which the protocol declares a [trade-off](crate::report::TradeOff). Known only for a run. */
+  trade_offs: Array<string>, };
 
 /** What to measure for a change. */
 export type Question = {

@@ -14,7 +14,8 @@ export const ruleIn = ({ frame, view }) => (showsQuestions(view) && frame.questi
  * @param {Pick<Scene, 'frame' | 'view'>} scene
  */
 export const hasRuleLine = (scene) =>
-  hasStopRule(scene) || Boolean(showsQuestions(scene.view) && scene.frame.questions?.has_rules);
+  scene.view.showsRule &&
+  (hasStopRule(scene) || Boolean(showsQuestions(scene.view) && scene.frame.questions?.has_rules));
 
 /**
  * Returns the line, from its full wording to the shortest. `isLegend` puts sample dots before it.
@@ -22,6 +23,7 @@ export const hasRuleLine = (scene) =>
  * @returns {{ texts: string[], isLegend?: boolean } | null}
  */
 export function ruleLineOf(scene) {
+  if (!scene.view.showsRule) return null;
   const rule = ruleIn(scene);
   if (!rule) return stopRuleLine(scene);
   const say = /** @type {(rule: DecidingRule) => string[]} */ (words.decidingRules[rule.id]);

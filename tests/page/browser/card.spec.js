@@ -15,6 +15,7 @@ import {
 } from './fixtures.js';
 import { stepOf } from './lesson.js';
 import { ANY, patternOf } from './text.js';
+import { compareSetting } from './what-if.js';
 
 const say = words.card;
 const node = (scope, number) => scope.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -246,11 +247,7 @@ test('a restricted link and a recording offer only what they allow', async ({ pa
 
 test('in Compare, a card reads its own side, and acts on both', async ({ page }) => {
   await openRun(page, 'protocol mail\nnodes 4\nat 0s inject 1 exam');
-  await page.keyboard.press('v');
-  const dialog = page.getByRole('dialog', { name: words.compare.title });
-  await dialog.getByRole('combobox').first().selectOption('loss');
-  await dialog.getByLabel(words.compare.right).fill('100%');
-  await press(page, words.compare.both);
+  await compareSetting(page, 'loss', '100%');
   const [left, right] = [page.locator('#stage'), page.locator('#twin')];
   await expect(node(right, 1)).toContainText('exam');
   await expect(node(left, 2)).toContainText('exam');

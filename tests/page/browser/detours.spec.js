@@ -1,7 +1,8 @@
 // Back returns to all that was on screen before a detour.
 import words from '../../../www/words/en.js';
-import { dropFile, expect, openRun, press, status, test } from './fixtures.js';
+import { expect, openRun, press, status, test } from './fixtures.js';
 import { lessonOf } from './lesson.js';
+import { compareSetting, enterSetting } from './what-if.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 
@@ -54,12 +55,11 @@ test('Previous run returns to what was done before the program was edited, and k
   await expect(editor).toHaveValue(/# note/);
 });
 
-test('Back and a reload return to both runs of a comparison', async ({ page }) => {
+test('a reload returns to both sides of This run, and Back closes it without losing a command', async ({ page }) => {
   const right = page.locator('.versus.right');
   await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nat 0s inject 1 pizza');
-  await page.keyboard.press('v');
-  await page.getByRole('dialog').getByLabel(words.compare.right).fill('5');
-  await press(page, words.compare.both);
+  await compareSetting(page, 'fanout', '5');
+  await page.reload();
   await expect(right).toHaveText('fanout 5');
   await node(page, 3).first().click();
   const expectComparison = async () => {
@@ -68,34 +68,25 @@ test('Back and a reload return to both runs of a comparison', async ({ page }) =
     await expect(node(page, 3)).toHaveText([/down/, /down/]);
   };
   await expectComparison();
-  await dropFile(page, 'other.txt', 'gossip 4\nnodes 50\nseed 9\n');
-  await expect(status(page)).toContainText('of 50 ');
+  await page.reload();
+  await expectComparison();
   await page.goBack();
-  await expectComparison();
-  await page.reload();
-  await expectComparison();
-
-  // A click before the right side is back acts on both sides.
-  await page.addInitScript(() => {
-    const { postMessage } = Worker.prototype;
-    const { promise, resolve } = Promise.withResolvers();
-    let first;
-    window.releaseSecondEngine = resolve;
-    Worker.prototype.postMessage = function (...message) {
-      first ??= this;
-      if (this === first) postMessage.apply(this, message);
-      else promise.then(() => postMessage.apply(this, message));
-    };
-  });
-  await page.reload();
-  await expect(node(page, 3)).toHaveText([/down/]);
-  await node(page, 2).click();
-  await expect(node(page, 2)).toHaveText([/down/]);
-  await page.evaluate(() => window.releaseSecondEngine());
-  await expect(node(page, 2)).toHaveText([/down/, /down/]);
-  await page.keyboard.press('v');
   await expect(right).toBeHidden();
   await expect(node(page, 3)).toHaveText([/down/]);
   await page.goBack();
   await expect(node(page, 3)).not.toHaveText(/down/);
+});
+
+test('in a lesson, a reload returns to both sides of This run, and Back to the step', async ({ page }) => {
+  const caption = page.getByRole('heading', { level: 1 });
+  await page.goto('index.html#lesson=split-and-heal&step=3');
+  await expect(caption).toHaveText(/^By round 7/);
+  await page.keyboard.press(',');
+  await enterSetting(page, 'fanout', '3');
+  await expect(page.locator('.versus.right')).toHaveText('fanout 3');
+  await page.reload();
+  await expect(caption).toHaveText(/Fanout 1: stuck at 4 of 8\. Fanout 3: stuck at 4 of 8/);
+  await page.goBack();
+  await expect(caption).toHaveText(/^By round 7/);
+  await expect(page).toHaveURL(/lesson=split-and-heal&step=3/);
 });

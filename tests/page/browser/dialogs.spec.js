@@ -40,7 +40,6 @@ const DIALOGS = {
   },
   planner: (page, text) => fromLessons(page, text.plans.title),
   'lesson-editor': (page, text) => fromLessons(page, text.myLessons.fromRun),
-  versus: (page) => page.keyboard.press('v'),
   async lab(page) {
     await page.keyboard.press('q');
     await expect(page.locator('#lab').getByRole('status')).toContainText(/\d[.,]\d\ss/);

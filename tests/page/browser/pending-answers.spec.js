@@ -3,7 +3,7 @@ import { words } from '../../../www/words/words.js';
 import { expect, openRun, press, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { variant } from './sampling.js';
-import { raiseSetting, showResults } from './what-if.js';
+import { answer, raiseSetting, showResults } from './what-if.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
 const action = (page, name) => page.getByRole('button', { name: words.actions[name][0], exact: true }).click();
@@ -27,7 +27,7 @@ async function showDetails(page) {
 }
 
 /** Releases a request. A kill takes its turn after the action that made it, so that action has ended by then. */
-async function answer(page, request) {
+async function release(page, request) {
   await releaseRequests(page, [request]);
   // The title's menu takes all keys until the earlier run is back.
   await expect(status(page)).toContainText('of 4 ');
@@ -46,7 +46,7 @@ const PENDING = {
     },
   ],
   'All values': ['sweepable', (page) => action(page, 'allValues')],
-  'Try it on my run': ['create', (page) => action(page, 'sideBySide')],
+  'This run': ['create', (page) => answer(page, 'own').click()],
   'a size from the title': [
     'check',
     async (page) => {
@@ -66,7 +66,7 @@ const PENDING = {
   ],
 };
 
-const IN_TRIAL = ['two changes in What if', 'All values', 'Try it on my run'];
+const IN_TRIAL = ['two changes in What if', 'All values', 'This run'];
 
 for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries()) {
   test(`Back wins over ${name}`, variant(index % 3 === 0), async ({ page }) => {
@@ -75,8 +75,10 @@ for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries())
     await page.evaluate(holdRequests, [request]);
     await act(page);
     await untilHeld(page, request);
+    // The first Back closes What if, and the second leaves the run.
+    if (IN_TRIAL.includes(name)) await page.goBack();
     await page.goBack();
-    await answer(page, request);
+    await release(page, request);
     await expect(status(page)).toContainText('of 4 ');
     await expect(page.locator('#title')).not.toContainText(/fanout|loss/);
     await expect(page.locator('dialog[open], html[data-compare]')).toHaveCount(0);
@@ -92,7 +94,7 @@ test('a lesson link wins over a change in What if @exhaustive', async ({ page })
   await untilHeld(page, 'prepareChange');
   await page.evaluate((hash) => location.assign(hash), step.hash);
   await settled(page, step.key);
-  await answer(page, 'prepareChange');
+  await release(page, 'prepareChange');
   await expect(status(page)).toContainText('of 4 ');
   await expect(page.locator('#what-if')).toBeHidden();
 });

@@ -265,8 +265,9 @@ const MOVES = {
     when: ({ state }) => state.activity === 'free',
     async make(page) {
       await act(page, 'compare');
-      await press(page, words.compare.both);
-      await page.locator('.versus-close').click();
+      await enterSetting(page, 'seed', '77');
+      await expect(page.locator('#twin')).toBeVisible();
+      await page.goBack();
       await expect(page.locator('#twin')).toBeHidden();
     },
   },

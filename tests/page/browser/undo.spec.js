@@ -1,7 +1,7 @@
 // Undo and redo, long rewinds, New run's seed, Replay and the playback speed.
 import words from '../../../www/words/en.js';
 import { dropFile, expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
-import { raiseSetting } from './what-if.js';
+import { compareSetting, raiseSetting } from './what-if.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
 const node = (scope, number) => scope.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -53,8 +53,7 @@ test('Undo takes back one gesture at a time, also after a reload, and the next a
 test('Compare follows Undo, of an added node and of an action from before it began', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 6');
   await kill(page, 2);
-  await page.keyboard.press('v');
-  await press(page, words.compare.both);
+  await compareSetting(page, 'fanout', '3');
   await expect(node(page, 2)).toHaveText([/down/, /down/]);
   await choose(page, words.actions.addNode[0]);
   await expect(node(page, 7)).toHaveCount(2);

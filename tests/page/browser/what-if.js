@@ -9,10 +9,14 @@
  */
 export async function chooseSetting(page, name) {
   const listed = page.locator(`#what-if [data-setting=${name}]`);
+  const others = page.locator('#what-if [data-setting=seed]');
   const menu = page.locator('#what-if .chooser select');
-  await listed.or(menu).waitFor();
-  if (await menu.isVisible()) await menu.selectOption(name);
-  else await listed.click();
+  await others.or(menu).waitFor();
+  if (await listed.isVisible()) await listed.click();
+  else {
+    if (await others.isVisible()) await others.click();
+    await menu.selectOption(name);
+  }
   return page.locator(`#what-if-${name}`);
 }
 
@@ -48,4 +52,24 @@ export async function showResults(page) {
   // The button goes when the replay ends, so this looks and presses in one frame.
   await reveal.evaluateAll(([button]) => /** @type {HTMLElement | undefined} */ (button)?.click());
   await page.locator('#what-if-panel[aria-busy=false] .basis').waitFor();
+}
+
+/**
+ * Returns the radio button of an answer.
+ * @param {Page} page
+ * @param {'own' | 'general'} name
+ */
+export const answer = (page, name) => page.locator('#what-if .answers input').nth(name === 'own' ? 0 : 1);
+
+/**
+ * Opens What if on This run, enters a value, and waits for both sides.
+ * @param {Page} page
+ * @param {string} name
+ * @param {string} value
+ */
+export async function compareSetting(page, name, value) {
+  await page.keyboard.press('v');
+  await enterSetting(page, name, value);
+  await page.locator('.versus.right').waitFor();
+  await page.locator('#what-if').focus();
 }

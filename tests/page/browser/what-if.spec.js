@@ -6,7 +6,7 @@ import { expect, expectAccessible, linkTo, newProfile, openRun, press, status, t
 import { lessonOf, settled, stepOf } from './lesson.js';
 import { sample } from './sampling.js';
 import { patternOf } from './text.js';
-import { chooseSetting, enterSetting, raiseSetting, showResults } from './what-if.js';
+import { answer, chooseSetting, enterSetting, raiseSetting, showResults } from './what-if.js';
 import { pendingRequests, trackRequests } from './workers.js';
 
 const [WHAT_IF] = words.actions.whatIf;
@@ -156,7 +156,7 @@ test('a remote keeps a setting, and Reset settings clears it', async ({ page }) 
   for (const key of ['p', 'F5']) await page.keyboard.press(key);
   await selectByRemote(page, listed(page, 'loss'));
   await page.keyboard.press('PageDown');
-  await expect(button(page, words.actions.keepSetting[0])).toBeVisible();
+  await expect(button(page, words.actions.keepSetting[0])).toBeEnabled();
   await selectByRemote(page, button(page, words.actions.keepSetting[0]));
   await page.keyboard.press('PageDown');
   await expect(picker(page)).toBeHidden();
@@ -254,7 +254,7 @@ test('a refused value leaves the run alone, Undo restores it, and Keep names a s
   await expect(page.getByRole('alert')).toContainText(words.whatIf.skipped(['kill 7'], 0));
 });
 
-test('by keyboard: a setting’s own experiment, a prediction, the results, the Lab and Compare', async ({ page }) => {
+test('by keyboard: a setting’s own experiment, a prediction, the results, the Lab and This run', async ({ page }) => {
   const { actions, whatIf: say } = words;
   const tabTo = (control) =>
     expect(async () => {
@@ -302,7 +302,8 @@ test('by keyboard: a setting’s own experiment, a prediction, the results, the 
   await expect(lab.getByLabel(words.lab.actionsField[0])).toHaveValue(/thaw \d.*kill \d$/s);
   await page.keyboard.press('Escape');
 
-  await pressByKeyboard(actions.sideBySide[0]);
+  await tabTo(answer(page, 'general'));
+  await page.keyboard.press('ArrowLeft');
   await expect(page.locator('.versus.right')).toContainText('25');
   await expect(panel(page)).toBeHidden();
   await page.keyboard.press('Escape');
@@ -401,42 +402,13 @@ test('on a phone, long labels stay apart @exhaustive', async ({ browser, baseURL
   expect(await page.evaluate(overprinted)).toEqual([]);
 });
 
-test('a reload, Back and Forward close a trial, and lose neither the user’s run nor a later one', async ({ page }) => {
-  const keep = button(page, words.actions.keepSetting[0]);
-  async function beginTrial(loss) {
-    await page.keyboard.press(',');
-    await enterSetting(page, 'loss', loss);
-    await expect(title(page)).toContainText(`packet loss ${loss}`);
-  }
-  async function expectOwnRun(down) {
-    await expect(keep).toHaveCount(0);
-    await expect(picker(page)).toBeHidden();
-    await expect(status(page)).toContainText(words.status.down(down));
-  }
-  await openRun(page, RUMOR);
-  await page.keyboard.press('k');
-  await beginTrial('10%');
-  await keep.click();
-  await expectOwnRun(1);
-  await page.keyboard.press('k');
-  await beginTrial('20%');
-  await page.reload();
-  await expectOwnRun(2);
-  await beginTrial('30%');
-  await page.goBack();
-  await expectOwnRun(1);
-  await beginTrial('40%');
-  await page.goForward();
-  await expectOwnRun(2);
-  await expect(title(page)).toContainText('packet loss 10%');
-});
-
-for (const action of ['keepSetting', 'sideBySide', 'closeWhatIf']) {
+for (const action of ['keepSetting', 'closeWhatIf']) {
   test(`a double click on ${words.actions[action][0]} presses nothing that takes its place`, async ({ page }) => {
     await openRun(page, RUMOR);
     await page.keyboard.press(',');
     await raiseSetting(page, 'fanout');
     const exit = button(page, words.actions[action][0]);
+    await expect(exit).toBeEnabled();
     const { x, y, width, height } = await exit.boundingBox();
     await page.evaluate(() => {
       window.clicked = [];

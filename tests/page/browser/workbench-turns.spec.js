@@ -1,6 +1,7 @@
 // What keeps the workbench for its timeline, and default cases that must be whole on a laptop's screen.
 import { words } from '../../../www/words/words.js';
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { chooseSetting } from './what-if.js';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -16,12 +17,13 @@ async function openWhatIfOverWorkbench(page, scenario) {
   await expect(timeline(page)).toBeHidden();
 }
 
-test('Compare brings the workbench back, and its Close covers no heading', async ({ page }) => {
+test('the workbench takes over both sides of This run, and their Close covers no heading', async ({ page }) => {
   await openWhatIfOverWorkbench(page, SWIM);
   await page.keyboard.press('v');
-  await expect(page.getByRole('dialog', { name: words.compare.title })).toBeVisible();
+  await (await chooseSetting(page, 'protocol')).selectOption('heartbeat');
+  await expect(page.locator('#twin')).toBeVisible();
   await expectAccessible(page);
-  await press(page, words.compare.both);
+  await press(page, label('workbench'));
   await expect(timeline(page)).toBeVisible();
   await expect(page.locator('#what-if')).toBeHidden();
   const heading = page.locator('.versus.right');

@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { questionOf } from '../../../www/stage/question.js';
 import { differInTime } from '../../../www/tools/compare/ending.js';
-import { varied } from '../../../www/tools/compare/variables.js';
 import { app, caption, frame, open, press } from '../app/app.js';
 import { glue } from '../views/render.js';
 
@@ -12,8 +11,10 @@ const parse = (scenario) => glue.parse_scenario(`gossip 7; seed 1; protocol ${sc
 const RUMOR = 'rumor; nodes 50; set clock rounds; at 1s inject 1 pizza';
 
 async function compare(scenario, name, value) {
+  await press('closeWhatIf');
   await open(parse(scenario));
-  await press('runBoth', varied(app.done, name, value, app.catalog));
+  await press('compare');
+  await press('trySetting', name, value);
 }
 
 /** Moves both runs to a second, and returns the caption. */
@@ -58,6 +59,19 @@ for (const [scenario, name, value, expected] of ENDINGS) {
   });
 }
 
+test('both sides end on the same action, although only one has a result for a later one', async () => {
+  // At the restart, only the nodes with fanout 1 still have sends left. With fanout 3, anti-entropy repairs node 3.
+  const commands =
+    'at 0.3s inject 1 pizza; at 4s kill 3; at 4.3s inject 1 sushi; at 10s restart 3; at 15s anti-entropy on';
+  await compare(`rumor; set stop sends; set k 7; set latency 700ms..900ms; ${commands}`, 'fanout', '3');
+  assert.match(await captionAt(40), /^Restarted node 3\. Fanout 1: all 4 [^:]+ Fanout 3: /);
+});
+
+test('without indirect probes, SWIM’s cut link gets a running node suspected', async () => {
+  await compare('swim; nodes 6; at 1s cut 1 | 4', 'indirect', 'false');
+  assert.match(await captionAt(32), /on: no false alarm so far\. Indirect probes off: a running node was suspected\./);
+});
+
 test('two branches name their own actions', async () => {
   await open(parse('swim; nodes 8; at 1s kill 3'));
   await press('runBoth', parse('swim; nodes 8; at 1s kill 4'));
@@ -83,7 +97,8 @@ test('the time leads only if both runs have stopped, and nothing else tells them
   assert.equal(await leadsAt(roundsOf(app.beside) + 1.5), false, 'the left run is still spreading');
   await compare(RUMOR, 'nodes', '1000');
   assert.equal(await leadsAt(40), true, 'everyone knows on both sides');
-  await compare(RUMOR, 'fanout', '1');
+  await press('closeWhatIf');
+  await press('runBoth', app.done);
   assert.equal(await leadsAt(40), false, 'the results are equal');
   await compare(`${RUMOR}; set stop sends; set k 20`, 'k', '1');
   assert.equal(await leadsAt(40), false, 'the counts differ');

@@ -39,8 +39,8 @@ class Lecture {
   get events() {
     return [
       ...STATE_EVENTS.filter((event) => this.state.accepts(event)),
-      ...(this.state.isWatchOnly || this.state.is('comparing') ? [] : ['command']),
-      ...(this.place > 0 ? ['back'] : []),
+      ...(this.state.isHolding ? [] : ['command']),
+      ...(this.place > 0 || this.state.isOpen ? ['back'] : []),
       ...(this.place < this.runs.length - 1 ? ['forward'] : []),
     ];
   }
@@ -58,6 +58,8 @@ class Lecture {
   }
 
   async play(event) {
+    // Back closes an open experiment, and stays with the run.
+    if (event === 'back' && this.state.isOpen) return this.page.history.go(-1);
     if (event === 'back' || event === 'forward') return this.#go(event === 'back' ? -1 : 1);
     if (event === 'command') {
       this.#act();
@@ -65,6 +67,8 @@ class Lecture {
       return;
     }
     await this.state.send(event);
+    // Like any new history entry, the experiment's drops those ahead.
+    if (this.state.isOpen) this.runs.length = this.place + 1;
     if (event === 'change' || event === 'find') await this.page.navigation.openExperiment({ name: event });
     // The clock runs on during a search, and Compare rewinds it.
     if (event === 'search' || event === 'compare') this.page.run.frame.now = 99;
@@ -80,17 +84,13 @@ class Lecture {
   }
 
   async checkAllRuns(events) {
-    const { history } = this.page;
     assert.equal(this.saved, this.runs[this.place], `a reload after ${events}`);
     await this.state.send('close');
     assert.equal(this.shown, this.runs[this.place], `closing after ${events}`);
-    assert.deepEqual(
-      [history.index, history.entries.length],
-      [this.place, this.runs.length],
-      `entries after ${events}`,
-    );
+    // Each press of Back or Forward reaches another run.
+    while (this.place > 0) await this.#go(-1);
     for (const [place, run] of this.runs.entries()) {
-      if (place !== this.place) await this.#go(place - this.place);
+      if (place > 0) await this.#go(1);
       assert.equal(this.shown, run, `run ${place} after ${events}`);
     }
   }

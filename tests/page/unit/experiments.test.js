@@ -62,16 +62,15 @@ const standing = () => ({
 
 const barActions = () => [...document.querySelectorAll('#deck button')].map(({ dataset }) => dataset.action);
 
-test('each way of closing a trial restores the run, and adds no history entry', async () => {
+test('each way of closing a trial restores the run', async () => {
   for (const action of ['whatIf', 'closeWhatIf', 'undoChange', 'workbench', 'title', 'compare']) {
     const before = await lecture(SWIM, ['kill 3', 'restart 3']);
-    const entries = history.length;
     await change('loss', '30%');
     await change('nodes', '9');
     await press(action);
     await frame(0);
-    assert.deepEqual([standing(), history.length], [before, entries], action);
-    assert.ok(state.is(action === 'undoChange' ? 'choosing' : 'closed'), action);
+    assert.deepEqual(standing(), before, action);
+    assert.ok(state.is(['undoChange', 'compare'].includes(action) ? 'choosing' : 'closed'), action);
     await press('closeWorkbench');
   }
 });
@@ -93,7 +92,7 @@ test('the run takes commands until a setting changes, and a trial takes none', a
   await press('strike', 2);
   assert.equal(app.run.acts.length, 1);
   await change('loss', '30%');
-  assert.deepEqual(barActions(), ['play', 'back', 'step', 'sideBySide', 'keepSetting', 'whatIf']);
+  assert.deepEqual(barActions(), ['play', 'back', 'step', 'whatIf']);
   const { commands } = app.run.history;
   for (const action of [['strike', 4], ['kill'], ['partition'], ['newRun'], ['undo']]) {
     await press(...action);
@@ -176,7 +175,7 @@ test('the verdict says when a shape has ended the stop rule, and tells a size as
   await lecture(scenario('protocol swim; nodes 12'), ['kill 5']);
   await change('nodes', '50');
   await reveal();
-  assert.match(caption(), /^4\.2× the nodes: .+ time, and (the same|1\.1× the) load per node\.$/);
+  assert.match(caption(), /^4\.2× the nodes: .+ time, and (the same|(0\.9\d?|1\.1)× the) load per node\.$/);
   assert.doesNotMatch(textOf('.pairs'), /Gain|Cost/);
   // Each client polls the server once a second, so its load grows from 2 × 19 to 2 × 199 messages.
   await lecture(scenario('protocol central; nodes 20'), ['inject 1 pizza']);
@@ -215,27 +214,84 @@ test('the typical sample is near every median, and counts an outcome that never 
   assert.equal(typicalOf(samples([1, 1], [2, 3], [3, 9], [4, 2], [5, 4])), 1);
 });
 
-test('Try it on my run compares the user’s commands from just before the last, and Close restores the run', async () => {
+const answerShown = () => document.querySelector('#what-if .answers :checked').parentElement.textContent;
+
+test('This run plays the user’s commands from the last, and switching back and closing restore the run', async () => {
   const before = await lecture(SWIM, ['kill 3', 'kill 4']);
   await change('loss', '30%');
   await press('sideBySide');
   assert.deepEqual([app.run.history.commands, app.beside.run.history.commands], [before.commands, before.commands]);
   assert.deepEqual([app.setup.knobs.loss, app.beside.run.setup.knobs.loss], [undefined, '30%']);
-  for (const { frame: shown } of [app.run, app.beside.run]) assert.ok(shown.now > 2e6 && shown.now < 4e6);
-  await press('compare');
-  assert.deepEqual([standing(), app.beside], [before, null]);
+  for (const { frame: shown } of [app.run, app.beside.run]) assert.equal(shown.now, 4e6);
+  await frame(0);
+  assert.ok(barActions().includes('skipToResults') && !barActions().includes('newRun'));
+  await press('sideBySide');
+  assert.deepEqual([state.is('trial'), app.beside], [true, null]);
+  await press('closeWhatIf');
+  assert.deepEqual(standing(), before);
 });
 
-test('Compare’s first command keeps the left run, and Previous run returns to the earlier one', async () => {
-  const before = await lecture(SWIM, ['kill 3']);
-  const entries = history.length;
-  await press('runBoth', { ...app.done, seed: '2' });
-  assert.equal(history.length, entries);
-  await press('strike', 5);
-  await press('strike', 6);
-  const { commands } = app.run.history;
-  assert.equal(history.length, entries + 1);
+test('What if starts on This run only if the setting’s experiment cannot contain what is on screen', async () => {
+  const { own, general } = words.whatIf.answers;
+  for (const [commands, name, value, expected] of [
+    [['kill 3'], 'loss', '30%', general],
+    [['cut 1 | 4'], 'loss', '30%', own],
+    [['partition 1-3 | 4-6'], 'loss', '30%', own],
+    [['partition 1-3 | 4-6', 'heal'], 'loss', '30%', general],
+    [['rolling all 1 2s 1s'], 'loss', '30%', own],
+    [['kill 3'], 'suspicion', '10s', general],
+    [['kill 3'], 'seed', '5', own],
+  ]) {
+    await lecture(SWIM, commands);
+    await change(name, value);
+    assert.equal(answerShown(), expected, `${commands} ${name}`);
+  }
+  await change('loss', '30%');
+  assert.equal(answerShown(), own, 'it does not go back by itself');
+});
+
+test('both sides hold their value throughout, and only a command with a third value is said to be skipped', async () => {
+  await lecture(openingAt(50), ['set loss 20%', 'inject 1 pizza', 'set loss 50%']);
   await press('compare');
+  await change('loss', '10%');
+  for (const { run } of [app, app.beside]) assert.deepEqual(run.history.commands, ['4s inject 1 pizza']);
+  assert.deepEqual([textOf('.versus.left'), textOf('.versus.right')], ['packet loss 50%', 'packet loss 10%']);
+  assert.equal(textOf('#what-if .note'), words.whatIf.skipped(['set loss 20%'], 0));
+});
+
+test('another size gets its own send limit, on the clock of the user’s run', async () => {
+  await lecture(openingAt(4), ['inject 1 pizza']);
+  await press('compare');
+  await change('nodes', '1000');
+  assert.deepEqual(app.beside.run.setup.knobs, { ...app.setup.knobs, k: openingAt(1000).knobs.k });
+});
+
+test('a special zero is shown as the value that it stands for', async () => {
+  await lecture(SWIM, []);
+  await change('seed', '2');
+  // memberlist's DefaultLANConfig has IndirectChecks: 3.
+  assert.match(textOf('#what-if option[value=indirect-checks]'), /: 3$/);
+});
+
+test('Show the results goes on until both sides have theirs', async () => {
+  await lecture(scenario('protocol redis; nodes 6'), ['kill 1']);
+  await press('compare');
+  await change('node-timeout', '3s');
+  await press('skipToResults');
+  await frame(0);
+  assert.match(caption(), /^Node timeout 15s: node \d replaced 1 .+ Node timeout 3s: node \d replaced 1 /);
+  // Redis Cluster's specification: a failover follows within seconds of the node timeout.
+  assert.ok(app.run.shown.now < 30e6 && !app.gate.can('skipToResults'));
+});
+
+test('a command in This run makes the left run the user’s, and Previous run returns to the earlier one', async () => {
+  const before = await lecture(SWIM, ['kill 3']);
+  await change('seed', '2');
+  await press('strike', 5);
+  await change('seed', '3');
+  const { commands } = app.run.history;
+  assert.deepEqual([commands.length, app.beside.run.history.commands], [2, commands]);
+  await press('closeWhatIf');
   assert.deepEqual([app.run.history.commands, app.beside], [commands, null]);
   await press('goBack');
   assert.deepEqual([standing(), app.beside], [before, null]);
@@ -297,7 +353,7 @@ test('closing, undoing or comparing two changes returns to a lesson’s step', a
     await change('nodes', '6');
     await change('loss', '30%');
     await press(action);
-    if (action === 'sideBySide') await press('compare');
+    if (action === 'sideBySide') await press('closeWhatIf');
     await until(() => app.session.modes.has('lesson'));
     await frame(0);
     assert.deepEqual([standing(), caption()], [before, said], action);

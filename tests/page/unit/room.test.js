@@ -66,7 +66,7 @@ const SITUATIONS = [
   ['the program editor', open('editor'), 'footer', []],
   ['stepping through a program', { ...open('stepper'), ...NO_COUNT }, 'list', []],
   ['a view beside the stage', open('views'), 'none', []],
-  ['comparing two runs', open('secondRun'), 'footer', ['hasLinks']],
+  ['comparing two runs', open('secondRun'), 'none', ['hasLinks']],
 
   ['a lesson step', { ...LESSON, cluster: MEMBERSHIP }, 'none', ['keepsLayout']],
   ['a lesson step with the event list', { ...LESSON, wantsList: true }, 'list', ['keepsLayout']],

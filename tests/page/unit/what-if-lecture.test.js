@@ -28,9 +28,11 @@ async function lecture(setup, commands, pause = 2) {
   await frame(0);
 }
 
+/** Changes a setting, and chooses the answer “In general”. */
 async function change(name, value) {
   if (!app.session.modes.has('what-if')) await press('whatIf');
   await press('trySetting', name, value);
+  if (app.beside) await press('sideBySide', false);
   await frame(0);
 }
 

@@ -38,7 +38,7 @@ function setState(app, state) {
 export function show(app, open) {
   const { modes } = app.session;
   if (open && modes.has('presenter')) app.press('presenter');
-  if (open && modes.has('what-if') && !modes.has('embed')) app.press('closeWhatIf', { keepsExplanation: true });
+  if (open && modes.has('what-if') && !modes.has('embed')) app.press('closeWhatIf', { isForWorkbench: true });
   isSetAside = false;
   setState(app, open ? 'open' : 'closed');
 }
