@@ -95,7 +95,6 @@ test('another system skips a lookup, and says so', async ({ page }) => {
 });
 
 test('in a frame, What if adds no entry to the host’s history', async ({ page, baseURL }) => {
-  await page.goto('index.html');
   await page.setContent(`<iframe src="${new URL('index.html?protocol=swim', baseURL)}" width="1200" height="680"></iframe>`);
   const frame = page.frameLocator('iframe');
   const entries = await page.evaluate(() => history.length);

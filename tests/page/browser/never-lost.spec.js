@@ -153,7 +153,7 @@ for (const seed of [1, 2, 3, 4]) {
       // Rare events come first, so that a short lecture has them all.
       const possible = Object.keys(EVENTS).filter((name) => EVENTS[name].when(lecture));
       const fewest = Math.min(...possible.map((name) => counts[name]));
-      const due = possible.filter((name) => counts[name] <= fewest + 1);
+      const due = possible.filter((name) => counts[name] <= fewest + (step % 2));
       const name = due[random % due.length];
       counts[name] += 1;
       await test.step(`${step}: ${name} from “${lecture.open}”`, async () => {
