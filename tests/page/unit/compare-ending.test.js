@@ -72,6 +72,20 @@ test('without indirect probes, SWIM’s cut link gets a running node suspected',
   assert.match(await captionAt(32), /on: no false alarm so far\. Indirect probes off: a running node was suspected\./);
 });
 
+test('a shared action is named once, and its results can be asked for at once', async () => {
+  await compare('swim; nodes 6; at 1s cut 1 > 3', 'loss', '60%');
+  await captionAt(1);
+  assert.ok(app.gate.can('skipToResults'));
+  assert.match(await captionAt(40), /^Cut link 1→3\. Packet loss 0%: [^:]+ Packet loss 60%: Live nodes? [^:]+$/);
+});
+
+test('a command that overrides the setting on both sides leaves them their names', async () => {
+  await compare(RUMOR, 'anti-entropy', 'true');
+  await press('antiEntropy');
+  await frame(0);
+  assert.match(document.querySelector('.versus.right').textContent, /^anti-entropy.* at first$/i);
+});
+
 test('two branches name their own actions', async () => {
   await open(parse('swim; nodes 8; at 1s kill 3'));
   await press('runBoth', parse('swim; nodes 8; at 1s kill 4'));

@@ -266,6 +266,28 @@ test('another size gets its own send limit, on the clock of the user’s run', a
   assert.deepEqual(app.beside.run.setup.knobs, { ...app.setup.knobs, k: openingAt(1000).knobs.k });
 });
 
+test('a size that is kept from This run keeps its clock through the next change', async () => {
+  await lecture(openingAt(4), ['inject 1 pizza']);
+  await press('compare');
+  await change('nodes', '50');
+  await press('keepSetting');
+  await change('fanout', '2');
+  await press('keepSetting');
+  assert.deepEqual([app.run.shown.nodes, app.setup.knobs.fanout, app.setup.knobs.clock], [50, '2', undefined]);
+});
+
+test('Compare gets its turn behind a change that is still on its way', async () => {
+  await lecture(SWIM, ['kill 3']);
+  await press('whatIf');
+  let isDone = false;
+  app.press('trySetting', 'loss', '30%');
+  app.press('compare').then(() => {
+    isDone = true;
+  });
+  await until(() => isDone);
+  assert.ok(state.is('choosing'));
+});
+
 test('a special zero is shown as the value that it stands for', async () => {
   await lecture(SWIM, []);
   await change('seed', '2');

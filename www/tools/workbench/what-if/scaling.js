@@ -32,14 +32,16 @@ function ratioOf({ comparison }) {
 }
 
 /**
- * Returns the measures whose ratios answer a change. Empty if they would hide a harm, or a figure has no ratio.
+ * Returns the measures whose ratios answer a change. Empty if they would hide a harm, or a figure has no clear ratio.
  * @param {string} name The setting.
  * @param {Compared[]} findings
  */
 export function scalingOf(name, findings) {
   const measures = scalingMeasures(name, findings);
   const isHarmed = findings.some((one) => (one.asked.is_harm || one.asked.id === 'missed') && hasChanged(one));
-  return !isHarmed && measures.map(ratioOf).every((ratio) => ratio > 0 && ratio < Infinity) ? measures : [];
+  const hasRatio = (/** @type {Compared} */ one) =>
+    ratioOf(one) > 0 && ratioOf(one) < Infinity && !isUnclear(one.comparison);
+  return !isHarmed && measures.every(hasRatio) ? measures : [];
 }
 
 /**
@@ -48,8 +50,7 @@ export function scalingOf(name, findings) {
  */
 function factorText(finding) {
   const ratio = Number(ratioOf(finding).toPrecision(2));
-  const isSame = finding.comparison.verdict === 'same' && !isUnclear(finding.comparison);
-  return isSame || ratio === 1 ? '' : figure(ratio);
+  return finding.comparison.verdict === 'same' || ratio === 1 ? '' : figure(ratio);
 }
 
 /**
