@@ -1,7 +1,7 @@
 /** Cuts hidden spans, links, images and spoilers out of a paragraph, even where they wrap, and makes notes of them. */
 import { words } from '../../words/words.js';
 import { FENCE, HEADING, NOTE, NOTE_BLOCK } from './syntax.js';
-import { hidesText } from './visibility.js';
+import { hidesContent } from './visibility.js';
 
 /** @import { Cursor } from './cursor.js' */
 /** @typedef {{ from: number, to: number, text: string }} Range `text` is what the note says. */
@@ -49,7 +49,7 @@ function hiddenRangesIn(paragraph) {
     if (from === undefined || !(closes || ticks || stars)) continue;
     ATTRIBUTES.lastIndex = end;
     const [attributes] = ATTRIBUTES.exec(paragraph) ?? [];
-    if (!attributes || !hidesText(attributes)) continue;
+    if (!attributes || !hidesContent(attributes)) continue;
     while (ranges[ranges.length - 1]?.from >= from) ranges.pop();
     const text = closes && !target ? paragraph.slice(from, index).replace(/^!?\[/, '') : paragraph.slice(from, end);
     ranges.push({ from, to: end + attributes.length, text });

@@ -1,7 +1,7 @@
 /** Removes remark's `.class[ ]` around blocks, such as a list. tool-markup.js removes it within a paragraph. */
 import { words } from '../../words/words.js';
 import { FENCE, MAX_MARKUP_LENGTH, NOTE } from './syntax.js';
-import { PRIVATE_NAME } from './visibility.js';
+import { DOUBTFUL_NAME } from './visibility.js';
 
 /** @import { Cursor } from './cursor.js' */
 
@@ -45,6 +45,6 @@ export function unwrapRemarkClasses(cursor) {
   if (lines[index] === opening) return;
   lines[index] = indent + lines[index].slice(opening.length);
   mistakes.warn(line, words.lessonWarnings.removed('remark'));
-  if (PRIVATE_NAME.test(names)) mistakes.warn(line, words.lessonWarnings.notHidden);
+  if (DOUBTFUL_NAME.test(names)) mistakes.warn(line, words.lessonWarnings.notHidden);
   unwrapRemarkClasses(cursor);
 }

@@ -3,7 +3,7 @@ import { words } from '../../words/words.js';
 import { indentOf } from './cursor.js';
 import { SLOT } from './slidev.js';
 import * as syntax from './syntax.js';
-import { hidesContent, hidesElement, hidesText, isFolded, PRIVATE_NAME, startsOpen } from './visibility.js';
+import { DOUBTFUL_NAME, hidesContent, hidesElement, isFolded, startsOpen } from './visibility.js';
 
 /** @import { Cursor } from './cursor.js' */
 
@@ -33,11 +33,12 @@ const admonition = (title) => `!!! note "${title.trim()}"`;
 function container(text, { lines, index, line, mistakes }) {
   const info = text.replace(/^\s*:+/, '');
   const [, quoted, title = quoted] = CONTAINER_TITLE.exec(info) ?? [];
+  if (/^\s*(speaker-)?notes\b/i.test(info)) return text;
   if (isFolded(info, lines.slice(index + 1, index + 1 + MAX_OPTION_LINES))) {
     return `::: hidden ${title ?? info.replace(/^\s*(\{[^{}]*\}|\w+)|[{}[\]:]/g, '')}`;
   }
   if (hidesContent(info)) return /\.notes\b/.test(info) && NOTE_BLOCK.test(text) ? text : '::: hidden';
-  const privateName = PRIVATE_NAME.exec(info)?.[1];
+  const privateName = DOUBTFUL_NAME.exec(info)?.[1];
   if (privateName && !FRAGMENT.test(text)) mistakes.warn(line, words.lessonWarnings.container(privateName));
   if (title?.trim() && !FRAGMENT.test(text) && !INCREMENTAL.test(text)) return admonition(title);
   return text.replace('content-hidden', 'shown');
@@ -79,8 +80,8 @@ function hideTextAbove({ lines, index, extras, mistakes }) {
   const [typed = '', html = '', kramdown = ''] = TRAILING_ATTRIBUTES.exec(lines[index]) ?? [];
   if (!typed || (kramdown && BLOCK_STARTS.some((pattern) => pattern.test(lines[index])))) return;
   const isAlone = kramdown !== '' && lines[index].startsWith(typed);
-  if (!HIDDEN_ATTRIBUTE.test(html) && !hidesText(kramdown)) {
-    if (PRIVATE_NAME.test(kramdown)) mistakes.warn(index + 1, words.lessonWarnings.notHidden);
+  if (!HIDDEN_ATTRIBUTE.test(html) && !hidesContent(kramdown)) {
+    if (DOUBTFUL_NAME.test(kramdown)) mistakes.warn(index + 1, words.lessonWarnings.notHidden);
     return;
   }
   let first = index;

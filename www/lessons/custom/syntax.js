@@ -32,16 +32,17 @@ export const NOTE = /^\s*(\?\?\?(?=\s|$)|(speaker )?notes?:|\^( |$))/i;
 export const UNDERLINE = /(?<![\w^])\^\^(?=[^\s^])([^^]+)(?<=\S)\^\^/g;
 /** Deckset also takes a note without the space, which lasts for one paragraph. `^[` starts a footnote. */
 export const CARET_NOTE = /^\s*\^(?!\[[^\]]*\](?!\())/;
-const PRIVATE_CLASS =
-  /\sclass=(?:["'](?:[^"'>]*\s)?)?(?:(?:speaker-)?notes|hidden|d-none|spoiler|collapse(?! show))(?![\w-])/;
+/** Text with one of these names is a note, whether it is a container, a class, a shortcode or an element. */
+export const PRIVATE_NAMES =
+  '(?:speaker-)?notes|hidden|d-none|spoiler|details|dropdown|toggle|collapse|collapsible|expand|solution|instructor';
+/** Bootstrap's `collapse show` starts open. */
+const PRIVATE_CLASS = new RegExp(`\\sclass=(?:["'](?:[^"'>]*\\s)?)?(?!collapse show)(?:${PRIVATE_NAMES})(?![\\w-])`);
 /** An attribute that hides its element, or makes it a note. */
 const PRIVATE_ATTRIBUTE = `${PRIVATE_CLASS.source}|${/\shidden(?=[\s>=]|$)|display:\s*none/.source}`;
 /** A class, a style or a Vue directive with the same effect. */
 export const HIDDEN_ATTRIBUTE = new RegExp(
   `${PRIVATE_CLASS.source}|${/(display:\s*none|visibility:\s*hidden)|\s(v-(if|show)="false"|context="presenter")/.source}`,
 );
-/** The names of the containers that start folded. */
-export const FOLDS = 'spoiler|details|dropdown|toggle|collapse|collapsible|expand|solution|instructor';
 /** Pandoc and HTML. These notes have an end mark. */
 export const NOTE_BLOCK = new RegExp(
   `^\\s*(${[
@@ -120,21 +121,26 @@ export const ENCLOSED = [
   { kind: 'comment', start: /\{::comment\}/, end: /\{:\/\w*\}/ },
   { kind: 'comment', start: /\{\/\*/, end: /\*\/\}/ },
   { kind: 'comment', start: /\\note\{/, end: /\}\s*$/ },
-  { kind: 'comment', start: /^\s*\.hidden\[\s*$/, end: /^\s*\]\s*$/, isFold: true },
-  { kind: 'comment', start: /(?<![\w.)\]])\.hidden\[/, end: /\](?![([])/, isFold: true },
+  { kind: 'comment', start: new RegExp(`^\\s*\\.(?:${PRIVATE_NAMES})\\[\\s*$`), end: /^\s*\]\s*$/, isFold: true },
+  { kind: 'comment', start: new RegExp(`(?<![\\w.)\\]])\\.(?:${PRIVATE_NAMES})\\[`), end: /\](?![([])/, isFold: true },
   { kind: 'comment', start: /\{>>/, end: /<<\}/, isFold: true },
-  { kind: 'comment', start: /\\begin\{comment\}|\\iffalse\b/, end: /\\end\{comment\}|\\fi\b/, isFold: true },
   {
     kind: 'comment',
-    start: /\[(?:spoiler|SPOILER|details(?==|\]\s*$))(?:=[^[\]]*)?\](?![(:])/,
-    end: /\[\/(spoiler|details)\]/i,
+    start: new RegExp(`\\\\begin\\{(?:comment|${PRIVATE_NAMES})\\}|\\\\iffalse\\b`),
+    end: new RegExp(`\\\\end\\{(?:comment|${PRIVATE_NAMES})\\}|\\\\fi\\b`),
     isFold: true,
   },
-  { kind: 'comment', start: /^\/{3,} details\b/, end: /^\/{3,}\s*$/, isFold: true },
   {
     kind: 'comment',
-    start: new RegExp(`\\{(?:\\{[%<]|%-?)\\s*(?:${FOLDS})\\b[^{}]*\\}\\}?`),
-    end: new RegExp(`\\{(?:\\{[%<]\\s*/|%-?\\s*end)\\s*(?:${FOLDS})\\b[^{}]*\\}\\}?`),
+    start: new RegExp(`\\[(?:SPOILER|details(?==|\\]\\s*$)|(?!details)(?:${PRIVATE_NAMES}))(?:=[^[\\]]*)?\\](?![(:])`),
+    end: new RegExp(`\\[/(${PRIVATE_NAMES})\\]`, 'i'),
+    isFold: true,
+  },
+  { kind: 'comment', start: new RegExp(`^/{3,} (?:${PRIVATE_NAMES})\\b`), end: /^\/{3,}\s*$/, isFold: true },
+  {
+    kind: 'comment',
+    start: new RegExp(`\\{(?:\\{[%<]|%-?)\\s*(?:${PRIVATE_NAMES})\\b[^{}]*\\}\\}?`),
+    end: new RegExp(`\\{(?:\\{[%<]\\s*/|%-?\\s*end)\\s*(?:${PRIVATE_NAMES})\\b[^{}]*\\}\\}?`),
     isFold: true,
   },
   { kind: 'style', start: /<style(?=[\s>])/, end: /<\/style>/ },

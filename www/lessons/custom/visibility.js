@@ -1,15 +1,16 @@
 /** Decides what a file folds away or keeps off its slides. These rules apply to every file, whatever its dialect. */
-import { DIAGRAM, FOLDS, HIDDEN_ATTRIBUTE } from './syntax.js';
+import { DIAGRAM, HIDDEN_ATTRIBUTE, PRIVATE_NAMES } from './syntax.js';
 
 /** The names under which Quarto's conditions know a slide deck. */
 const SLIDE_FORMAT = /^(revealjs|html(:js)?|slides?)$/;
-const CONTAINER = new RegExp(`^\\s*(\\{(${FOLDS})\\}|(${FOLDS})(?![\\w-]))`, 'i');
-const FOLDING_ATTRIBUTE =
-  /\bcollapse\s*=\s*["']?true|\.(spoiler|dropdown|toggle)(?![\w-])|^\s*:class:.*\b(dropdown|toggle)/im;
+const CONTAINER = new RegExp(`^\\s*\\{?(${PRIVATE_NAMES})(?![\\w-])`, 'i');
+const PRIVATE_CLASS = new RegExp(`[{:\\s]\\.(${PRIVATE_NAMES})(?![\\w-])`);
+const PRIVATE_TAG = new RegExp(`^<(${PRIVATE_NAMES})[\\s>]`, 'i');
+const FOLDING_ATTRIBUTE = new RegExp(`\\bcollapse\\s*=\\s*["']?true|^\\s*:class:.*\\b(${PRIVATE_NAMES})`, 'im');
 /** An attribute with its value, or a quoted argument. */
 const ATTRIBUTE = /([^\s{}<>="'%]+)(?:\s*=\s*("[^"]*"|'[^']*'|[^\s{}<>]*))?|"[^"]*"|'[^']*'/g;
 /** Only a filter or a style sheet can hide a container with such a name, and neither is read. */
-export const PRIVATE_NAME = /(?:^\s*|[{:\s]\.)(answers?|solutions?|hint|teacher|private|handout)(?![\w-])/i;
+export const DOUBTFUL_NAME = /(?:^\s*|[{:\s]\.)(answers?|solutions|hint|teacher|private|handout)(?![\w-])/i;
 /** A cell's options stand on its first lines: `#| echo: false` in Quarto, `:tags: [hide-cell]` in MyST. */
 const OPTION_LINE = /^\s*((#|\/\/|--|%%)\| |:[\w-]+:(\s|$))/;
 
@@ -26,22 +27,13 @@ function meetsConditions(attributes) {
 }
 
 /**
- * Returns whether Pandoc attributes keep their block, span or section off a slide. In doubt, they do.
+ * Returns whether Pandoc's or kramdown's attributes keep their block, span or section off a slide. In doubt, they do.
  * @param {string} attributes
  */
 export function hidesContent(attributes) {
   if (/\bcontent-visible\b/.test(attributes)) return meetsConditions(attributes) !== true;
   if (/\bcontent-hidden\b/.test(attributes)) return meetsConditions(attributes) !== false;
-  return /[{\s]\.(hidden|(speaker-)?notes)(?![\w-])/.test(attributes) || HIDDEN_ATTRIBUTE.test(attributes);
-}
-
-/**
- * Like `hidesContent`, for the attributes of a span or a paragraph, which may also be kramdown's.
- * @param {string} attributes With their braces.
- */
-export function hidesText(attributes) {
-  const isFold = /[{:\s]\.spoiler(?![\w-])|^\{:(.*\s)?\.solution(?![\w-])/.test(attributes);
-  return isFold || hidesContent(attributes.replace('{:', '{ '));
+  return (PRIVATE_CLASS.test(attributes) && !startsOpen(attributes)) || HIDDEN_ATTRIBUTE.test(attributes);
 }
 
 /**
@@ -60,7 +52,7 @@ export function startsOpen(attributes) {
  * @param {string[]} lines
  */
 function isFoldedFence(info, lines) {
-  if (!/^ad-/i.test(info)) return /^spoiler\b/i.test(info);
+  if (!/^ad-/i.test(info)) return CONTAINER.test(info);
   const end = lines.findIndex((text) => !/^\s*(\w+:|$)/.test(text));
   return lines.slice(0, end < 0 ? undefined : end).some((text) => /^\s*collapse:(?!\s*(open|none|false))/i.test(text));
 }
@@ -81,7 +73,7 @@ export function isFolded(info, below) {
  */
 export function hidesElement(tag) {
   const names = tag.replace(/"[^"]*"|'[^']*'/g, '""');
-  if (/^<(details|spoiler)[\s>]/i.test(tag)) return !startsOpen(tag);
+  if (PRIVATE_TAG.test(tag)) return !startsOpen(tag);
   return /^<aside[\s>]/i.test(tag) || /\shidden[\s>=/]/.test(names) || HIDDEN_ATTRIBUTE.test(tag);
 }
 
