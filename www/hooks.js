@@ -37,6 +37,7 @@
  * @property {'run' | 'step' | 'lesson' | 'plan'} kind
  * @property {string} about
  * @property {string} hash  The link's fragment, without the #.
+ * @property {string} [ownHash] The same with the speaker's notes, if it has lessons of the user's.
  * @property {string} fileName
  * @property {string} [markdown]  The source of a user's lesson.
  */

@@ -1,12 +1,13 @@
 /** The one-file page gives away copies of itself that open with a run: for rooms without a network, and for whoever has no address on the web. */
 import { writeHash } from '../../www/session/address.js';
+import { runBeforeReload } from '../../www/session/reload.js';
 import { self } from '../../www/tools/share/copies.js';
 import { addImage } from '../../www/views/slides/image-store.js';
 
 /** Before anything is drawn. */
 export function offerCopies() {
   const root = document.documentElement;
-  if (root.dataset.run && !location.hash) writeHash(`#${root.dataset.run}`);
+  if (root.dataset.run && !location.hash && !runBeforeReload()) writeHash(`#${root.dataset.run}`);
   const carried = document.getElementById('lesson-images');
   for (const image of JSON.parse(carried?.textContent ?? '[]')) addImage(image);
   carried?.remove();

@@ -1,16 +1,51 @@
 /** A lesson's keys: a question takes digits, letters and Enter, and arrows and Space lead through the steps. */
 
+import { words } from '../words/words.js';
+
+/** @import { App } from '../app.js' */
+/** @import { Lessons } from './lessons.js' */
+
 const LETTERS = 'abcde';
 
 /**
- * Returns whether the key was meant for the lesson.
- * @param {import('./lessons.js').Lessons} lessons
- * @param {import('../actions/keys.js').KeyPress} event
- * @param {boolean} isFreePlay Whether the lesson is only on offer, beside another run.
+ * Goes on, but stops at a plan's end: a remote or the speaker's window could not work the menu that follows.
+ * @param {App} app
+ * @param {Lessons} lessons
  */
-export function pressKey(lessons, { key, repeat, target }, isFreePlay) {
+export function advance(app, lessons) {
+  const { track, endsInWriting, study } = lessons;
+  const isAtEnd = track?.over && !lessons.neighbor(1) && !endsInWriting && !study.offersExplanation;
+  return isAtEnd ? app.say(words.speaker.endOfPlan) : lessons.next();
+}
+
+/**
+ * The remote's forward key confirms whatever its back key has selected.
+ * @param {App} app
+ * @param {Lessons} lessons
+ */
+export const forward = (app, lessons) => (lessons.offersBack ? lessons.back() : advance(app, lessons));
+
+/**
+ * At an open question, the remote's back key cycles through the answers and “Previous”.
+ * @param {Lessons} lessons
+ */
+export function backward(lessons) {
   const { track } = lessons;
-  if (track && key === 'PageDown' && isFreePlay) {
+  if (!track?.asks || track.strayed) return lessons.back();
+  const { asks = [] } = track.step;
+  return lessons.choose(asks[asks.indexOf(track.guess ?? '') + 1] ?? null);
+}
+
+/**
+ * Returns whether the key was meant for the lesson.
+ * @param {App} app
+ * @param {Lessons} lessons
+ * @param {import('../actions/keys.js').KeyPress} event
+ */
+export function pressKey(app, lessons, { key, repeat, target }) {
+  const { track } = lessons;
+  // In free play, the lesson is only on offer, beside another run.
+  if (track && key === 'PageDown' && app.session.isIn('free')) {
     lessons.next();
     return true;
   }
@@ -23,7 +58,7 @@ export function pressKey(lessons, { key, repeat, target }, isFreePlay) {
   if (option) lessons.choose(option);
   else if (key === 'Enter' && track.asks && track.guess !== null) lessons.next();
   else if (key === 'Escape' && lessons.showsSummary) lessons.toggleSummary();
-  else if (key === 'ArrowRight' || (key === ' ' && !track.runs)) lessons.forward();
+  else if (key === 'ArrowRight' || (key === ' ' && !track.runs)) forward(app, lessons);
   else if (key === 'ArrowLeft') lessons.back();
   else return isDigit; // A late answer must not lead away.
   return true;

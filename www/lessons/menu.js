@@ -54,7 +54,7 @@ export class Menu {
           <ul>${lessons.map((lesson) => this.#entry(lesson, done.has(lesson.id), lesson === next))}</ul></section>`;
       })}</main>
       <footer>${tools}
-        ${hasProgress ? way(say.forget, () => { forgetProgress(); this.#draw(); }, 'plain') : nothing}</footer>`;
+        ${hasProgress ? way(say.forget, () => this.#forget(), 'plain') : nothing}</footer>`;
     this.#dialog.render({ title: say.title, body });
   }
 
@@ -72,6 +72,12 @@ export class Menu {
       <span>${wordsOf(lesson).name}</span>
       ${done ? html`<svg class="tick" viewBox="0 0 24 24" role="img" aria-label=${words.course.finished}><path d="M4 13l5 5L20 6"></path></svg>` : html`<i>${words.course.minutes(lesson.minutes)}</i>`}
     </button></li>`;
+  }
+
+  #forget() {
+    if (!confirm(words.course.confirmForget)) return;
+    forgetProgress();
+    this.#draw();
   }
 
   /** @param {string} id @param {number} [place] */

@@ -2,6 +2,8 @@
 import { byId } from '../ui/dom.js';
 import { words } from '../words/words.js';
 import { warningMessages } from './custom/warning-order.js';
+import { advance } from './keys.js';
+import { builtIn, nameOf } from './plans/plan.js';
 import { isFromSpeakerWindow } from './speaker-opener.js';
 import { wordsOf } from './takes.js';
 
@@ -66,8 +68,18 @@ export class Speaker {
     // A browser goes full screen only after a gesture in the window itself.
     if (press?.key === 'F5') this.#wantsFullScreen = document.fullscreenEnabled;
     if (press) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...press, bubbles: true }));
-    if (move === 'back') this.#lessons.back();
-    if (move === 'forward') this.#lessons.next();
+    if (move) this.#move(move);
+  }
+
+  /**
+   * Like a key, a button first brings back what the class cannot see.
+   * @param {'back' | 'forward'} move
+   */
+  #move(move) {
+    const { modes } = this.#app.session;
+    if (modes.has('dark')) return this.#app.press('blank');
+    if (modes.has('what-if')) return this.#app.press('closeWhatIf');
+    return move === 'back' ? this.#lessons.back() : advance(this.#app, this.#lessons);
   }
 
   update() {
@@ -83,22 +95,34 @@ export class Speaker {
       title: text.title,
       hint: this.#awaitsClick ? words.myLessons.fullScreen : '',
     };
-    const now = { heading: text.now, lines: [{ text: byId('sentence').textContent ?? '', look: 'now' }] };
+    const { modes } = this.#app.session;
+    const shown = modes.has('dark') ? text.blank : (byId('sentence').textContent ?? '');
+    const keys = modes.has('what-if') && !modes.has('dark') ? [{ text: text.inWhatIf, look: 'keys' }] : [];
+    const now = { heading: text.now, lines: [{ text: shown, look: 'now' }, ...keys] };
     if (!track) {
       const sections = [now, { heading: text.notes, lines: [{ text: text.noLesson }] }];
       return { ...page, heading: text.title, step: '', sections, buttons: [] };
     }
+    const options = modes.has('dark', 'what-if') ? [] : [this.#options(track)];
     const isAtStart = track.isFirst && !this.#lessons.neighbor(-1);
     return {
       ...page,
       heading: wordsOf(track.lesson).name,
       step: track.progress,
-      sections: [now, this.#options(track), ...notesOf(track)].filter(({ lines }) => lines.length > 0),
+      sections: [now, ...options, ...notesOf(track, this.#ending)].filter(({ lines }) => lines.length > 0),
       buttons: [
         { label: words.lesson.previous, move: 'back', disabled: isBehindDialog() || isAtStart },
         { label: words.lesson.next, move: 'forward', disabled: isBehindDialog() },
       ],
     };
+  }
+
+  /** What follows the lesson's last step. */
+  get #ending() {
+    const following = this.#lessons.neighbor(1);
+    const item = following?.plan.lessons[following.index];
+    if (!item) return words.speaker.end;
+    return words.speaker.nextLesson(typeof item === 'string' ? wordsOf(builtIn(item)).name : nameOf(item));
   }
 
   /**
@@ -119,15 +143,18 @@ export class Speaker {
   }
 }
 
-/** @param {Track} track */
-function notesOf(track) {
+/**
+ * @param {Track} track
+ * @param {string} ending
+ */
+function notesOf(track, ending) {
   const text = words.speaker;
   const { why, teacher } = wordsOf(track.lesson);
   const { text: question, answer } = track.question;
   const next = track.place + 1;
   const { steps } = track.lesson;
   const upcoming = [
-    { text: next < steps.length ? track.said(next, true) : text.end },
+    { text: next < steps.length ? track.said(next, true) : ending },
     ...(steps[next]?.asks ? [{ text: track.questionAt(next).text, look: 'strong' }] : []),
   ];
   const solution = () => [

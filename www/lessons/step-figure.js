@@ -8,11 +8,11 @@ const STAGE_SHARE = 0.45;
 
 /**
  * @param {{ track: import('./track.js').Track, app: import('../app.js').App }} context
+ * @param {import('./types.js').Shown[]} [shows] In place of all that the step shows.
  * @returns {import('../views/slides/types.js').SlideFigure}
  */
-export function stepFigure({ track, app }) {
+export function stepFigure({ track, app }, shows = track.step.show ?? track.lesson.show ?? ['stage']) {
   const { step, place, moment } = track;
-  const shows = step.show ?? track.lesson.show ?? ['stage'];
   const panels = shows
     .filter((spec) => spec !== 'stage')
     .map((spec) => {

@@ -53,7 +53,8 @@ function answerButton({ turn }) {
 export function solution(lessons) {
   const { answer, showsAnswer } = lessons.turn;
   if (!answer) return nothing;
-  const label = lessons.turn.hasOtherRun ? words.lesson.originalAnswer : words.lesson.answer;
+  const { hasOtherRun, isReached } = lessons.turn;
+  const label = isReached ? words.lesson.reached : hasOtherRun ? words.lesson.originalAnswer : words.lesson.answer;
   const text = html`<p dir="auto"><b>${label}</b> ${answer}${challengeLink(lessons)}</p>`;
   return html`<div class="lesson-solution" aria-live="polite">${showsAnswer ? text : nothing}</div>`;
 }

@@ -7,11 +7,24 @@ import { Editor } from './custom/editor.js';
 import { withQuotesShown } from './custom/front-matter.js';
 import { withImages } from './custom/image-files.js';
 import { titleOf } from './custom/outline.js';
-import { myLessons, releaseImages } from './custom/store.js';
+import { hasUnsavedWork, myLessons, namedLessons, newId, refreshed, releaseImages } from './custom/store.js';
 import { WarningsPanel } from './custom/warnings.js';
-import { single } from './plans/plan.js';
+import { followEdits } from './edits.js';
+import { hasMarkdown, single } from './plans/plan.js';
 import { Planner } from './plans/planner.js';
 import { way } from './strip.js';
+
+/**
+ * Returns the lesson that shares the most lines with a text.
+ * @template {{ markdown: string }} Lesson
+ * @param {string} text
+ * @param {Lesson[]} lessons
+ */
+function closestTo(text, lessons) {
+  const lines = new Set(text.split('\n'));
+  const shared = (/** @type {Lesson} */ { markdown }) => markdown.split('\n').filter((line) => lines.has(line)).length;
+  return lessons.toSorted((a, b) => shared(b) - shared(a)).at(0);
+}
 
 export class Teaching {
   #app;
@@ -30,7 +43,7 @@ export class Teaching {
     this.#app = app;
     this.#lessons = lessons;
     this.#editor = new Editor(app, lessons, async (markdown, id) => {
-      await lessons.openChecked(markdown);
+      await lessons.openChecked(markdown, id);
       this.#showWarnings(id);
     });
     this.#planner = new Planner(app, lessons);
@@ -39,21 +52,28 @@ export class Teaching {
       picker.addEventListener('change', (event) => app.files.openPicked(event, 'lesson'));
       picker.addEventListener('click', () => lessons.loader.prepare());
     }
+    addEventListener('beforeunload', (event) => hasUnsavedWork() && event.preventDefault());
+    // The lesson may have been edited in another tab, whose editor reports any mistake.
+    addEventListener('focus', () => followEdits(lessons).catch(() => {}));
   }
 
   /**
-   * Plays a lesson file and adds it to the user's lessons. It replaces an earlier version of the same file, unless
-   * that was edited here.
+   * Plays a lesson file and adds it to the user's lessons. If one of them came from a file with the same name and title,
+   * only the user knows whether this is a new version or another deck.
    * @param {string} source
    * @param {string} file The file's name.
    * @param {import('../session/file-opener.js').Companions} [companions]
    */
   async openFile(source, file, companions = { path: file, images: [] }) {
-    const { entries } = myLessons;
-    const earlier = entries.find((entry) => entry.file === file && titleOf(entry.markdown) === titleOf(source));
-    const markdown = await withImages(source, companions, earlier?.markdown);
-    const same = entries.find((entry) => entry.markdown === markdown);
-    await this.#playAndStore({ markdown, file: same ? same.file : file }, (same ?? earlier)?.id);
+    const namesakes = namedLessons().filter((entry) => entry.file === file && entry.title === titleOf(source));
+    const earlier = closestTo(source, namesakes);
+    const updated = await withImages(source, companions, earlier?.markdown);
+    const same = myLessons.entries.find((entry) => entry.markdown === updated);
+    if (same) return this.#playAndStore({ markdown: updated, file: same.file }, same.id);
+    if (earlier && confirm(words.myLessons.confirmReplace(earlier.name))) {
+      return this.#playAndStore({ markdown: updated, file }, earlier.id);
+    }
+    return this.#playAndStore({ markdown: await withImages(source, companions), file });
   }
 
   /**
@@ -61,8 +81,9 @@ export class Teaching {
    * @param {import('../session/file-opener.js').OpenedFile[]} images
    */
   async addImages(images) {
-    const shown = this.#lessons.plan?.lessons.at(0);
-    const isOwn = this.#lessons.track && this.#lessons.plan?.lessons.length === 1 && typeof shown === 'object';
+    const { plan, track } = this.#lessons;
+    const shown = plan ? refreshed(plan).lessons[0] : undefined;
+    const isOwn = track && plan?.lessons.length === 1 && hasMarkdown(shown);
     if (!isOwn) throw new Error(words.myLessons.imagesAlone);
     const markdown = await withImages(shown.markdown, { path: '', images });
     if (markdown === shown.markdown) throw new Error(words.myLessons.imagesUnused);
@@ -72,12 +93,12 @@ export class Teaching {
 
   /**
    * @param {{ markdown: string, file?: string }} lesson
-   * @param {string} [replacedId]
+   * @param {string} [id] Of the stored lesson that it replaces.
    */
-  async #playAndStore(lesson, replacedId) {
-    const replaced = replacedId && myLessons.get(replacedId);
-    await this.#lessons.openChecked(lesson.markdown);
-    const id = myLessons.save(lesson, replacedId);
+  async #playAndStore(lesson, id = newId()) {
+    const replaced = myLessons.get(id);
+    await this.#lessons.openChecked(lesson.markdown, id);
+    myLessons.save(lesson, id);
     await storeImages(lesson.markdown);
     if (replaced) releaseImages(replaced.markdown);
     this.#showWarnings(id);
@@ -85,7 +106,9 @@ export class Teaching {
 
   /** @param {string} id Of the stored lesson that is on screen. */
   #showWarnings(id) {
-    const notice = hasUnsavedImages(myLessons.get(id)?.markdown ?? '') ? words.myLessons.imagesUnsaved : '';
+    const { unsaved, imagesUnsaved } = words.myLessons;
+    const lacksImages = hasUnsavedImages(myLessons.get(id)?.markdown ?? '');
+    const notice = myLessons.unsaved.has(id) ? unsaved : lacksImages ? imagesUnsaved : '';
     const warnings = this.#lessons.track?.lesson.warnings ?? [];
     const has = (/** @type {string} */ text) => warnings.some((warning) => warning.text === text);
     const text = words.lessonWarnings;
@@ -110,9 +133,8 @@ export class Teaching {
       closeMenu();
       action();
     };
-    const own = myLessons.entries.map(({ id, markdown }) => {
-      const title = titleOf(markdown);
-      const play = () => this.#lessons.openPlan(single(markdown)).catch(({ message }) => this.#app.refuse(message));
+    const own = namedLessons().map(({ id, markdown, name: title }) => {
+      const play = () => this.#lessons.openPlan(single(markdown, id)).catch(({ message }) => this.#app.refuse(message));
       return html`<span class="own">${way(title, leave(play))}<button type="button" class="button soft"
         aria-label="${text.edit}: ${title}" @click=${leave(() => this.#editor.open(id))}>${text.edit}</button></span>`;
     });

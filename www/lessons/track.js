@@ -317,6 +317,16 @@ export class Track {
     }
   }
 
+  /**
+   * Returns the medians at a position of the slider, without showing it.
+   * @param {import('./types.js').Slider} slider @param {number} index @param {import('./variation.js').Rehearse} rehearse
+   */
+  async typicalAt(slider, index, rehearse) {
+    if (index === this.variation?.index) return this.variation.typical;
+    const position = { setup: this.#scripts.main.setup, takes: this.#takes, index };
+    return (await runVariation({ ...this.lesson, slider }, position, rehearse)).typical;
+  }
+
   get isPaused() {
     return this.#paused;
   }

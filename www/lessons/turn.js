@@ -2,6 +2,7 @@
 import { fitsStraightWall, sidesOf } from '../stage/layout/sides.js';
 import { isTouchDevice } from '../ui/pointer.js';
 import { words } from '../words/words.js';
+import { outcomesSince } from './goals.js';
 import { filled, wordsOf } from './takes.js';
 import { kindsOf, resolveSpec } from './view-specs.js';
 
@@ -35,6 +36,8 @@ export class Turn {
   #isRegrouped = false;
   /** Whether the task's answer is open. */
   showsAnswer = false;
+  /** Whether the run on screen has reached the task's goal. */
+  isReached = false;
 
   /**
    * @param {import('../app.js').App} app
@@ -75,7 +78,8 @@ export class Turn {
 
   /** The task that the user is working on, or ''. */
   get task() {
-    return this.#track && this.isOn ? taskOf(this.#track) : '';
+    if (!this.#track || !this.isOn) return '';
+    return this.isReached ? words.lesson.done(taskWords(this.#track)) : taskOf(this.#track);
   }
 
   /** The task, until the user has acted on the run. The run's own caption would suggest something else. */
@@ -166,10 +170,22 @@ export class Turn {
     if (!track) return;
     if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
+    this.#checkGoal();
     const isAsWritten = this.#hasStage && !this.hasOtherRun;
     this.#record.showTask(this.task, isAsWritten ? this.#track?.lesson.nextControls : undefined);
     this.#showViews();
     this.#keepPicture();
+  }
+
+  /** Opens the answer when the goal is reached. Undoing or rewinding takes the check mark back. */
+  #checkGoal() {
+    const { run, view } = this.#app;
+    const track = this.#track;
+    const wasReached = this.isReached;
+    if (!track || this.hasOtherRun) this.isReached = false;
+    else if (this.isAtSlider) this.isReached = this.#lessons.slider.isAtGoal(track);
+    else this.isReached = track.lesson.nextGoal?.(outcomesSince(run.shown, view.lesson.turnStart ?? 0)) ?? false;
+    if (this.isReached && !wasReached) this.showsAnswer = true;
   }
 
   /** Keeps the lesson's picture in the run that it handed over. It may be false of another, as a hash ring would be. */

@@ -36,9 +36,10 @@ export function standingOf(text) {
 }
 
 /** @param {string} text @param {string} [name] @returns {Promise<string>} what stands behind the # of an address */
-export async function pack(text, name = NAME) {
+export async function pack(text, name = NAME, version = VERSION) {
   const packed = await collect(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw')), Infinity);
-  return `${name}=${VERSION}.${toBase64url(packed)}`;
+  // Markdown ends a link before a final underscore.
+  return `${name}=${version}.${toBase64url(packed).replace(/_$/, '%5F')}`;
 }
 
 /**
@@ -46,13 +47,13 @@ export async function pack(text, name = NAME) {
  * @param {string} hash @param {string} [name] @returns {Promise<string | null>}
  * @throws {Error} with the sentence to show
  */
-export async function unpack(hash, name = NAME) {
+export async function unpack(hash, name = NAME, newest = VERSION) {
   const packed = new URLSearchParams(hash.replace(/^#/, '')).get(name);
   if (packed === null) return null;
   const [, version, body] = /^(\d{1,6})\.(.*)$/s.exec(packed) ?? [];
   if (version === undefined) throw new Error(words.link.noRun);
-  if (Number(version) > VERSION) {
-    throw new Error(words.link.newer(Number(version), VERSION));
+  if (Number(version) > newest) {
+    throw new Error(words.link.newer(Number(version), newest));
   }
   if (Number(version) < VERSION) throw new Error(words.link.noSuch(Number(version)));
   const bytes = fromBase64url(body);

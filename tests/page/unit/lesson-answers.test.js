@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { numberOf } from '../../../www/engine/facts.js';
 import { carts } from '../../../www/lessons/carts.js';
 import { COURSE } from '../../../www/lessons/course.js';
+import { reachesGoal } from '../../../www/lessons/goals.js';
 import {
   allSay,
   epochOf,
@@ -15,8 +16,8 @@ import {
   servedBy,
   valuesOf,
 } from '../../../www/lessons/reading.js';
-import { count } from '../../../www/words/words.js';
-import { app, frame } from '../app/app.js';
+import { count, words } from '../../../www/words/words.js';
+import { app, caption, frame } from '../app/app.js';
 import { isSelected } from '../lessons/selected.js';
 import { actionsIn, beginTask, GLIDE_MS, student } from '../lessons/student.js';
 import { variationsOf } from '../lessons/variations.js';
@@ -60,6 +61,14 @@ async function lastResult() {
   return [...document.querySelectorAll('.story > ol > li')].at(-1).textContent;
 }
 
+/** Returns whether the page marks the task as done, which must open its answer too. */
+async function isDone() {
+  await frame(GLIDE_MS);
+  const hasMark = document.querySelector('.lesson-task')?.textContent.startsWith('✓') || caption().startsWith('✓');
+  assert.equal(document.querySelector('.lesson-solution b')?.textContent === words.lesson.reached, hasMark);
+  return hasMark;
+}
+
 /**
  * The tasks in free play. `says` matches the claim in the answer. `does` asserts what always holds, and returns
  * samples for `typically`, which gets those of all trials. `misses` is a plausible try that fails to reach the goal.
@@ -68,8 +77,11 @@ const TASKS = {
   'four-nodes': {
     says: /^Two rounds, in about one try in five/,
     async does() {
+      let fewest = Infinity;
       const rounds = await repeat(30, async () => {
         const taken = informedByRound(await injectUntil('all know')).length - 1;
+        fewest = Math.min(fewest, taken);
+        assert.equal(await isDone(), fewest === 2);
         assert.match(await lastResult(), new RegExp(`\\b${taken} rounds`));
         return taken;
       });
@@ -237,6 +249,11 @@ const TASKS = {
       const end = await injectUntil('40 rounds');
       assert.deepEqual([knows(end, 2), knows(end, 7)], [true, false]);
     },
+    async misses() {
+      await press('strike', 7);
+      await press('strike', 12);
+      assert.equal((await injectUntil('all know')).frame.knows, 8);
+    },
   },
   'split-and-heal': {
     says: /^Turn Anti-entropy off\. Then partition, inject, and heal only after/,
@@ -340,37 +357,23 @@ const TASKS = {
   },
 };
 
-/** Returns the first value of a slider that reaches a goal. The goal must be missed at the start, or it is no task. */
-function firstWhere(at, isReached) {
-  const index = [...at.values()].findIndex(isReached);
-  assert.ok(index > 0, `the goal is first reached at position ${index}`);
-  return [...at.keys()][index];
-}
-
-const firstWithout = (at, measure) => firstWhere(at, (typical) => typical[measure] === 0);
 const tenths = (value) => Math.round(10 * value) / 10;
 
-/** The tasks at a slider, which always has the same seeds. Each gets the medians by value, and returns the claim. */
+/**
+ * The tasks at a slider, which always has the same seeds. Each gets the medians by value and the values that reach its
+ * goal, and returns the claim.
+ */
 const SLIDER_TASKS = {
-  whispers(at) {
-    const whispers = firstWhere(at, ({ reached }) => reached === 15);
-    return `Typically ${whispers}, but`;
-  },
-  'push-pull': (at) => `${firstWhere(at, ({ share }) => share < 1)} bytes on this slider`,
-  thousand(at) {
-    const { rounds } = at.get('10');
-    const nodes = firstWhere(at, (typical) => typical.rounds === 2 * rounds);
-    return `Typically ${nodes} nodes: ${2 * rounds} rounds instead of ${rounds}`;
-  },
-  'what-buys-speed'(at) {
-    const low = at.get('3');
-    const fanout = firstWhere(at, ({ rounds }) => 2 * rounds <= low.rounds);
-    const high = at.get(fanout);
+  whispers: (_, [whispers]) => `Typically ${whispers}, but`,
+  'push-pull': (_, [size]) => `${size} bytes on this slider`,
+  thousand: (at, [nodes]) =>
+    `Typically ${nodes} nodes: ${at.get(nodes).rounds} rounds instead of ${at.get('10').rounds}`,
+  'what-buys-speed'(at, [fanout]) {
+    const [low, high] = [at.get('3'), at.get(fanout)];
     assert.equal(high.load / low.load, 4);
     return `${fanout} on this slider: ${high.rounds} rounds instead of ${low.rounds}, for four times the messages`;
   },
-  disease(at) {
-    const k = firstWhere(at, ({ missed }) => missed < 100);
+  disease(at, [k]) {
     const [enough, more] = [at.get(k), at.get('3')];
     const about = (value, unit) => count(unit * Math.round(value / unit));
     return (
@@ -378,34 +381,22 @@ const SLIDER_TASKS = {
       `costs ${about(more.sent - enough.sent, 1000)} more messages and still misses about ${about(more.missed, 5)}.`
     );
   },
-  'who-is-alive'(at) {
-    const timeout = firstWithout(at, 'mistakes');
-    return `timeout of ${Number.parseInt(timeout, 10)} s, and the crash is then detected after ${tenths(at.get(timeout).delay / 1e6)} s`;
-  },
-  'ask-any-node'(at) {
-    // The slider starts at its longest interval.
-    return `at ${Number.parseInt(firstWithout(new Map([...at].reverse()), 'stale'), 10)} ms between rounds`;
-  },
-  'last-writer-wins'(at) {
-    const [skew] = [...at].findLast(([, { earlierWins }]) => !earlierWins);
-    return `${Number.parseInt(skew, 10)} s on this slider`;
-  },
-  storm(at) {
-    const rate = firstWhere(new Map([...at].reverse()), ({ victims }) => victims === 0);
-    return `${rate} per second in this run`;
-  },
-  tombstones: (at) => `${Number.parseInt(firstWithout(at, 'holders'), 10)} s on this slider`,
+  'who-is-alive': (at, [timeout]) =>
+    `timeout of ${Number.parseInt(timeout, 10)} s, and the crash is then detected after ${tenths(at.get(timeout).delay / 1e6)} s`,
+  // These two sliders start at their highest value.
+  'ask-any-node': (_, hits) => `at ${Number.parseInt(hits.at(-1), 10)} ms between rounds`,
+  'last-writer-wins': (_, hits) => `${Number.parseInt(hits.at(-1), 10)} s on this slider`,
+  storm: (_, [rate]) => `${rate} per second in this run`,
+  tombstones: (_, [time]) => `${Number.parseInt(time, 10)} s on this slider`,
   consul(at) {
     assert.equal(at.get('2').falseDeaths, 1);
     return 'is wrongly declared dead';
   },
-  cassandra(at) {
-    const threshold = firstWithout(at, 'mistakes');
+  cassandra(at, [threshold]) {
     const [slow, usual] = [threshold, '8'].map((value) => Math.round(at.get(value).detection));
     return `threshold of ${threshold}, and detection then takes ${slow} s instead of ${usual} s`;
   },
-  'lost-its-crown'(at) {
-    const timeout = firstWithout(at, 'replaced');
+  'lost-its-crown'(at, [timeout]) {
     assert.equal(Math.round(at.get(timeout).detection / at.get('2s').detection), 2);
     return `${Number.parseInt(timeout, 10)} s on this slider`;
   },
@@ -427,7 +418,13 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
     if (lesson.nextIn === 'slider') {
       const { variations } = await variationsOf(lesson);
       const at = new Map(variations.map(({ index, typical }) => [lesson.slider.values[index], typical]));
-      const claim = SLIDER_TASKS[lesson.id](at);
+      const { slider } = lesson;
+      const typicalAt = async (index) => variations[index].typical;
+      const verdicts = await Promise.all(variations.map(({ index }) => reachesGoal(slider, index, typicalAt)));
+      const hits = slider.values.filter((_, index) => verdicts[index]);
+      assert.ok(!hits.includes(slider.initial), 'the goal is missed at the start, or it is no task');
+      if (slider.goal?.only) assert.equal(hits.length, 1);
+      const claim = SLIDER_TASKS[lesson.id](at, hits);
       assert.ok(answer.includes(claim), `“${answer}” does not say “${claim}”`);
       return;
     }
@@ -443,7 +440,9 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
       assert.equal(document.querySelector('#title .changes')?.textContent, undefined);
       const stops = (app.setup.knobs.stop ?? 'never') !== 'never';
       assert.equal(document.querySelector('#title b').textContent === 'Rumor mongering', stops);
+      assert.equal(await isDone(), false);
       samples.push(...((await does(trial)) ?? []));
+      assert.equal(await isDone(), lesson.nextGoal !== undefined);
       const unused = buttons.filter((name) => !student.pressed.has(name));
       assert.deepEqual([play, ...unused], ['play']);
     }
@@ -452,5 +451,6 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
     await beginTask(lesson);
     app.session.pause();
     await misses();
+    assert.equal(await isDone(), false);
   });
 }

@@ -23,7 +23,7 @@ export default {
       'random peer. Node 3 changes the address to {elm}, and one round later a client asks node 8.',
     steps: {
       meet: [
-        'Node 3 publishes a shop’s address: {oak}.',
+        'Node 3 publishes a shop’s address: {oak}. These nodes never stop gossiping.',
         'Every node stores a shop’s address, so a client can ask any of them. Ours asks node 8.',
       ],
       guess: 'The shop moves to {elm}; only node 3 knows. Every node calls one random peer per round.',
@@ -91,6 +91,7 @@ export default {
     initial: '1s',
     runs: 21,
     measure: ({ end }) => ({ stale: unaware(end), rate: 1e6 / end.frame.interval }),
+    goal: { holds: ({ stale }) => stale === 0 },
     claim: { stale: 'rises', rate: 'falls' },
     facts: (_, { stale, rate }) => ({ stale: count(stale), rate: count(rate) }),
   },

@@ -124,6 +124,7 @@ export default {
     initial: String(THRESHOLD),
     casts: ['steady'],
     measure: (take, { steady }) => ({ mistakes: mistakes(take), detection: lasted(steady.baseline) / SECOND_US }),
+    goal: { holds: (typical) => typical.mistakes === 0 },
     claim: { mistakes: 'falls', detection: 'rises' },
     facts: (_, typical) => ({ mistakes: count(typical.mistakes), detection: seconds(typical.detection, 0) }),
   },

@@ -162,6 +162,7 @@ export default {
     initial: String(K),
     runs: 5,
     measure: ({ quiet }) => ({ missed: unaware(quiet), sent: quiet.frame.sent }),
+    goal: { holds: ({ missed }) => missed < 100, only: 'lowest' },
     claim: { missed: 'falls', sent: 'rises' },
   },
   facts: ({ main: { quiet }, small: { close } }) => ({

@@ -113,7 +113,7 @@ export default {
       write: 'Node 2 adds pizza for the client, and replies once W = 2 nodes have written it: a write quorum.',
       read: 'A read waits for R = 2 of the 3. Any two include a node of the write quorum: R + W > N.',
       guess: 'Two of the three replicas crash. A write still needs W = 2 copies.',
-      fallback: 'To add soup, node 2 first reads two copies. With 3 and 4 down, it asks the next two: 5 and 7.',
+      fallback: 'The client reads its cart before it adds soup. With 3 and 4 down, node 2 asks nodes 5 and 7.',
       hint: 'Fallbacks 5 and 7 keep the write for 3 and 4, as hints. These count toward W: a sloppy quorum.',
       stale: 'The price: if 3 and 4 restart and 2 crashes now, the client reads a cart without the soup.',
       handoff: 'Rewind, with node 2 still up. The handoff: 5 and 7 deliver their hints, then delete them.',

@@ -22,6 +22,8 @@ export default {
   id: 'four-nodes',
   minutes: 3,
   nextControls: { actions: ['inject'] },
+  nextGoal: (outcomes) =>
+    outcomes.some(({ action, yes, rounds }) => action === 'inject' && yes === 4 && rounds === 2),
   terms: ['gossip', 'convergence'],
   words: {
     name: 'Gossip and convergence',

@@ -75,6 +75,7 @@ export default {
     initial: '10s',
     vary: ahead,
     measure: ({ skew }) => ({ earlierWins: Number(valuesOf(skew)[0] === 'A') }),
+    goal: { holds: ({ earlierWins }) => !earlierWins },
     claim: { earlierWins: 'rises' },
     facts: ({ skew }) => ({ kept: valuesOf(skew)[0] }),
   },

@@ -169,6 +169,7 @@ const lesson = {
       replaced: Number(isReplaced(end)),
       detection: crash.end.crashes[0].all ?? Infinity,
     }),
+    goal: { holds: ({ replaced }) => replaced === 0, only: 'lowest' },
     claim: { replaced: 'falls', detection: 'rises' },
     facts: (_, { replaced, detection }) => ({
       fate: wordsOf(lesson).labels?.[replaced ? 'loses' : 'keeps'] ?? '',

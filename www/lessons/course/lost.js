@@ -47,6 +47,8 @@ export default {
   id: 'lost',
   minutes: 4,
   nextControls: { actions: ['inject', 'antiEntropy'] },
+  nextGoal: (outcomes) =>
+    outcomes.some((_, at) => outcomes.slice(at, at + 3).filter(({ yes }) => yes === NODES).length === 3),
   terms: ['antiEntropy'],
   challenge: 'anti-entropy',
   nextFrom: 'spread',
@@ -57,7 +59,7 @@ export default {
       'A network of 16 nodes loses half of all messages. A node that gets an update pushes it to four random peers, ' +
       'one per round, and then stops. Node 1 writes an update.',
     steps: {
-      meet: 'This network loses half of all messages. Node 1 sends “{pizza}” to one peer per round.',
+      meet: 'Half of all messages get lost. Node 1 sends “{pizza}” once a round, and stops after four sends.',
       guess: [
         'To save traffic, each node sends an update four times, then stops.',
         'Each node sends an update four times, then stops. Node 1 has stopped, despite two losses.',

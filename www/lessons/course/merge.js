@@ -15,6 +15,8 @@ export default {
   id: 'merge',
   minutes: 4,
   nextControls: { actions: ['inject', 'partition'] },
+  nextGoal: (outcomes) =>
+    outcomes.some(({ ending, merge }) => ending === 'answered' && merge?.total === 5),
   terms: ['crdt'],
   nextFrom: 'guess',
   nextShow: [{ ...counts('guess', 'counts')[0], sinceLast: 'action' }],

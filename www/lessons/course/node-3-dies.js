@@ -9,6 +9,9 @@ export default {
   id: 'kill-node-3',
   minutes: 3,
   nextControls: { actions: ['inject'] },
+  // Node 3 is down already, so one more crash leaves two nodes.
+  nextGoal: (outcomes) =>
+    outcomes.some(({ ending, yes, total }) => ending === 'stuck' && yes === 0 && total >= 2),
   terms: ['redundancy'],
   words: {
     name: 'Fault tolerance',

@@ -11,6 +11,8 @@ export default {
   id: 'restart-node-3',
   minutes: 4,
   nextControls: { actions: ['kill', 'inject', 'restart'] },
+  nextGoal: (outcomes) =>
+    outcomes.some(({ action, ending, rounds }) => action === 'restart' && ending === 'answered' && Number(rounds) > 1),
   terms: ['pull', 'push'],
   words: {
     name: 'Crash recovery',
@@ -20,7 +22,7 @@ export default {
       'value to a random peer once per round. With pull, each node asks a random peer once per round.',
     steps: {
       miss: [
-        'Node 3 has crashed, with {pizza} on its disk. Now node 1 writes {sushi}.',
+        'Node 3 has crashed, with {pizza} on its disk. Node 1 writes {sushi}. These nodes never stop.',
         'Node 3 is down, so it misses the change from {pizza} to {sushi}.',
       ],
       guess: 'Node 3 restarts with {pizza}. Its peers have no send limit here, and no message is lost.',

@@ -18,6 +18,7 @@ export default {
   id: 'partners',
   minutes: 3,
   nextControls: { actions: ['inject'] },
+  nextGoal: (outcomes) => outcomes.some(({ gap, total }) => gap?.kind === 'dead-node' && total === NODES - 4),
   terms: ['topology'],
   words: {
     name: 'Topology and connectivity',
@@ -26,7 +27,7 @@ export default {
       'Twelve nodes form a ring in numerical order, and each can gossip only with its two neighbors. Nodes 4 and 10 ' +
       'crash. Node 1 has an update, and the nodes never stop gossiping.',
     steps: {
-      ring: 'In this network, each node can reach only its two partners. What if some crash?',
+      ring: 'Each node can reach only its two partners, and never stops trying. What if some crash?',
       guess: 'Nodes 4 and 10 have crashed, and node 1 has an update.',
       stuck: [
         'The update can only travel along the links.',

@@ -42,7 +42,7 @@ export default {
       'until a flipped bit in one message raises node 2’s version to over a billion. Then a client writes ' +
       '“{sushi}” to node 3 as version 2.',
     steps: {
-      first: 'In 2008, flipped bits took Amazon S3 down. Our simplified model gossips one value.',
+      first: 'In 2008, flipped bits took Amazon S3 down. Our simple model gossips one value, and never stops.',
       flip: [
         'A single bit flips in one message from node 1.',
         'One flipped bit turns version 1 into {high} in a message to node 2.',

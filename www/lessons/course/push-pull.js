@@ -86,7 +86,7 @@ export default {
       'pull, each node asks one random peer per round.',
     steps: {
       start: [
-        'Push: every round, each informed node sends the update to one random peer.',
+        'Push: every round, each informed node sends the update to one random peer, and never stops.',
         'Push: each informed node tells one random peer per round. After {startRounds}, 9 of 12 know.',
       ],
       guess: 'Three nodes are left. They can wait for a push, or pull: ask a random peer.',
@@ -125,8 +125,8 @@ export default {
     },
     why:
       'Near the end, a push rarely hits an uninformed node, but a pull almost always finds an informed one. So pull ' +
-      'finishes sooner, with fewer copies of the update. But its requests never stop.',
-    takeaway: 'Pull reaches the last nodes sooner, but its requests never stop.',
+      'finishes sooner. Neither stops here, but only push could: pull has to keep asking for news.',
+    takeaway: 'Pull reaches the last nodes sooner, but sends even when there is no news.',
     labels: {
       push: 'Push',
       pull: 'Pull',
@@ -189,6 +189,7 @@ export default {
     initial: '100',
     casts: ['push'],
     measure: (_, { push, pull }) => ({ share: pull.pull.frame.bytes / push.push.frame.bytes }),
+    goal: { holds: ({ share }) => share < 1, only: 'lowest' },
     claim: { share: (shares) => shares[0] > 1 && shares.slice(1).every((share, i) => share < shares[i]) },
   },
   plots: { waiting: waitingPlot, traffic: trafficPlot },

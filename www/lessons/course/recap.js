@@ -17,7 +17,7 @@ export default {
       'network can be partitioned for any length of time.',
     steps: {
       crash: [
-        'A third of the nodes crash, and an update starts to spread.',
+        'A third of the nodes crash, and an update starts to spread. These nodes never stop.',
         'No node is essential: gossip works with a third of them down.',
       ],
       guess: 'All four restart, and the network splits. These nodes never stop gossiping.',

@@ -23,6 +23,8 @@ export default {
   id: 'split-and-heal',
   minutes: 3,
   nextControls: { actions: ['partition', 'inject', 'antiEntropy'] },
+  nextGoal: (outcomes) =>
+    outcomes.some(({ action, ending, yes, total }) => action === 'heal' && ending === 'stuck' && 2 * yes <= total),
   terms: ['partition', 'antiEntropy'],
   words: {
     name: 'Network partitions',
@@ -32,7 +34,7 @@ export default {
       'peer per round and stops after four sends. The partition heals after 20 rounds.',
     steps: {
       write: [
-        'The network splits in two, and node 5 writes “{sushi}”.',
+        'The network splits in two, and node 5 writes “{sushi}”. Each node stops after four sends.',
         'A network partition keeps node 5’s write, {sushi}, from reaching nodes 1–4.',
       ],
       guess: 'Each node forwards a new value, a rumor, for four rounds. The partition will heal at round 20.',

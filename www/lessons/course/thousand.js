@@ -49,7 +49,7 @@ export default {
     goal: 'Estimate how many rounds gossip needs in a large cluster.',
     setup: 'One of 1,000 nodes has an update. In every round, each node that has it pushes it to three random peers.',
     steps: {
-      guess: 'One of 1,000 nodes has an update. Each round, every informed node tells 3 random peers.',
+      guess: 'One of 1,000 nodes has an update. Informed nodes tell 3 random peers a round, and never stop.',
       start: [
         'One node tells three, then four nodes tell twelve.',
         'Each tells three, so the count nearly quadruples: {counts}. On a log scale, a straight line.',
@@ -113,6 +113,7 @@ export default {
     vary: (nodes) => ({ nodes: Number(nodes), instead: { [INJECT]: `inject ${Math.min(Number(nodes), 523)} {pizza}` } }),
     runs: 5,
     measure: ({ large }) => ({ rounds: roundsOf(large) }),
+    goal: { holds: ({ rounds }, base) => rounds === 2 * base.rounds, base: '10' },
     claim: { rounds: (medians) => medians.slice(1).every((rounds, i) => [2, 3].includes(rounds - medians[i])) },
     facts: ({ large }, { rounds }) => ({ rounds: words.rounds(roundsOf(large)), typical: words.rounds(rounds) }),
   },

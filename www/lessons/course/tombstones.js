@@ -79,6 +79,7 @@ export default {
     values: ['15s', '20s', '25s', '30s', '35s', '45s', '60s'],
     initial: '60s',
     measure: ({ zombie }) => ({ holders: holders(zombie) }),
+    goal: { holds: (typical) => typical.holders === 0, only: 'lowest' },
     claim: { holders: 'falls' },
     facts: ({ zombie }) => ({ holders: count(holders(zombie)) }),
   },

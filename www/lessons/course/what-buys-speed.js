@@ -50,7 +50,7 @@ export default {
       '1,000 nodes in about 8 rounds. Now double the fanout to 6.',
     steps: {
       spread: [
-        'Can we make gossip faster? Here each informed node tells 3 peers per round.',
+        'Can we make gossip faster? Here each informed node tells 3 peers per round, and never stops.',
         'Each informed node tells 3 peers per round: the fanout is 3. All 1,000 know in {rounds}.',
       ],
       guess: 'To make it faster, we double the fanout: each informed node will tell 6 peers.',
@@ -109,6 +109,7 @@ export default {
     initial: '6',
     runs: 9,
     measure: (take) => ({ rounds: toAll(take), load: load(take) }),
+    goal: { holds: ({ rounds }, base) => 2 * rounds <= base.rounds, base: '3', only: 'lowest' },
     claim: { rounds: 'falls', load: 'rises' },
     facts: (_, medians) => ({ typical: words.rounds(medians.rounds), load: count(medians.load) }),
   },

@@ -88,6 +88,7 @@ export default {
     vary: (whispers) => ({ knobs: { fanout: whispers, k: whispers } }),
     runs: 21,
     measure: ({ rest }) => ({ reached: rest.frame.knows }),
+    goal: { holds: ({ reached }) => reached === 15, only: 'lowest' },
     claim: { reached: 'rises' },
   },
   facts: ({ main: { second, third, rest } }) => ({

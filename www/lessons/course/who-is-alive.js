@@ -94,6 +94,7 @@ export default {
     values: ['2s', '3s', '4s', '5s', '6s'],
     initial: '4s',
     measure: (take) => ({ mistakes: falsePositives(take), delay: lasted(take.kill) }),
+    goal: { holds: ({ mistakes }) => mistakes === 0 },
     claim: { mistakes: 'falls', delay: 'rises' },
     facts: outcome,
   },

@@ -21,19 +21,19 @@ export class Loader {
   }
 
   /**
-   * @param {string} markdown
+   * @param {Parameters<typeof loadLesson>[0]} source
    * @param {boolean} [forAuthor] Also refuses the mistakes that must not stop a stored or shared lesson.
    * @param {AbortSignal} [signal]
    */
-  async load(markdown, forAuthor = false, signal) {
+  async load(source, forAuthor = false, signal) {
     this.prepare();
-    await loadImages(markdown);
+    await loadImages(JSON.stringify(source));
     signal?.throwIfAborted();
     const loading = new AbortController();
     signal?.addEventListener('abort', () => loading.abort(signal.reason));
     return this.#app.pool.run((worker) => {
       const timer = setTimeout(() => loading.abort(new Error(words.lessonErrors.timeout)), TIMEOUT_MS);
-      return loadLesson(markdown, worker, { lenient: !forAuthor, hasImage }).finally(() => clearTimeout(timer));
+      return loadLesson(source, worker, { lenient: !forAuthor, hasImage }).finally(() => clearTimeout(timer));
     }, loading.signal);
   }
 }

@@ -111,6 +111,28 @@ function withLists(elements) {
 }
 
 /**
+ * @param {Item[]} items
+ * @param {Fill} fill
+ */
+function itemElements(items, fill) {
+  const isSlideRightToLeft = isRightToLeft(items.map(({ type, text }) => (type === 'code' ? '' : text)).join(' '));
+  const levels = [...new Set(items.flatMap((item) => (item.type === 'heading' ? (item.level ?? 0) : [])))].sort();
+  return items.map((item) => {
+    const element = itemElement(item, fill, levels);
+    element.dir = item.type !== 'code' && (isSlideRightToLeft || isRightToLeft(item.text)) ? 'rtl' : 'ltr';
+    element.classList.toggle('quote', item.isQuote === true);
+    return element;
+  });
+}
+
+/**
+ * Returns a slide's items for a handout, which styles them itself.
+ * @param {Item[]} items
+ * @param {Fill} fill
+ */
+export const printedSlide = (items, fill) => el('div', { className: 'slide' }, ...withLists(itemElements(items, fill)));
+
+/**
  * `upcoming` has the fragments that later steps add. Their room is kept free, so that nothing moves when they appear.
  * @param {{ items: Item[], upcoming?: Item[] }} slide
  * @param {Fill} fill
@@ -118,14 +140,7 @@ function withLists(elements) {
  */
 export function slideElement({ items, upcoming = [] }, fill, { width, height, em }) {
   const all = [...items, ...upcoming];
-  const isSlideRightToLeft = isRightToLeft(all.map(({ type, text }) => (type === 'code' ? '' : text)).join(' '));
-  const levels = [...new Set(all.flatMap((item) => (item.type === 'heading' ? (item.level ?? 0) : [])))].sort();
-  const elements = all.map((item) => {
-    const element = itemElement(item, fill, levels);
-    element.dir = item.type !== 'code' && (isSlideRightToLeft || isRightToLeft(item.text)) ? 'rtl' : 'ltr';
-    element.classList.toggle('quote', item.isQuote === true);
-    return element;
-  });
+  const elements = itemElements(all, fill);
   const slide = el('div', { className: 'lesson-text' }, ...elements);
   const isOutline = all.every(({ type }) => type === 'heading');
   slide.classList.toggle('outline', isOutline);

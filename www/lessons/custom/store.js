@@ -1,9 +1,15 @@
 /** The user's lessons and plans, in this browser. Each has its own key, so two tabs can add to them safely. */
 import { browserStorage } from '../../ui/storage.js';
-import { deleteImages } from '../../views/slides/image-store.js';
-import { isPlan } from '../plans/plan.js';
+import { deleteImages, hasUnsavedImages } from '../../views/slides/image-store.js';
+import { hasMarkdown, isPlan } from '../plans/plan.js';
+import { titleOf } from './outline.js';
+
+/** @import { Plan } from '../plans/plan.js' */
 
 const VERSION = 1;
+
+/** Ids sort by age. */
+export const newId = () => `${Date.now()}-${Math.random().toString(36).slice(2, 8)}`;
 
 /** @template Value */
 class Store {
@@ -48,7 +54,7 @@ class Store {
    * @param {Value} value
    * @param {string} [id]
    */
-  save(value, id = `${Date.now()}-${Math.random().toString(36).slice(2, 8)}`) {
+  save(value, id = newId()) {
     if (browserStorage.set(this.#prefix + id, JSON.stringify(value))) this.unsaved.delete(id);
     else this.unsaved.set(id, value);
     return id;
@@ -59,6 +65,11 @@ class Store {
     this.unsaved.delete(id);
     browserStorage.remove(this.#prefix + id);
   }
+
+  /** @param {(id: string) => void} listener Called when another tab has changed or deleted an entry. */
+  onChangeElsewhere(listener) {
+    addEventListener('storage', ({ key }) => key?.startsWith(this.#prefix) && listener(key.slice(this.#prefix.length)));
+  }
 }
 
 /**
@@ -67,8 +78,34 @@ class Store {
  */
 export const myLessons = new Store('my-lesson', (value) => typeof value?.markdown === 'string');
 
-/** @type {Store<import('../plans/plan.js').Plan>} */
+/** @type {Store<Plan>} */
 export const myPlans = new Store('my-plan', isPlan);
+
+/** Returns the stored lessons with their names. A number tells apart those with the same title. */
+export function namedLessons() {
+  const lessons = myLessons.entries.map((entry) => ({ ...entry, title: titleOf(entry.markdown) }));
+  return lessons.map(({ title, ...entry }, index) => {
+    const before = lessons.slice(0, index).filter((other) => other.title === title).length;
+    return { ...entry, title, name: before > 0 ? `${title} (${before + 1})` : title };
+  });
+}
+
+/**
+ * Brings the latest edits of stored lessons into a plan. If one was deleted, the plan keeps its own copy.
+ * @template {Plan} One
+ * @param {One} plan
+ * @returns {One}
+ */
+export function refreshed(plan) {
+  const lessons = plan.lessons.map((item) =>
+    hasMarkdown(item) && item.id ? { id: item.id, markdown: (myLessons.get(item.id) ?? item).markdown } : item,
+  );
+  return { ...plan, lessons };
+}
+
+/** Returns whether closing the page would lose a lesson, a plan or an image. */
+export const hasUnsavedWork = () =>
+  myLessons.unsaved.size + myPlans.unsaved.size > 0 || hasUnsavedImages(JSON.stringify(myLessons.entries));
 
 /**
  * Deletes the images of a lesson that was deleted or replaced, unless another lesson or a plan uses them.

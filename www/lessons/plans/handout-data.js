@@ -12,13 +12,17 @@ import { stepFigure } from '../step-figure.js';
 const STILL_SPEED = 0.01;
 
 /**
- * The worksheet pictures each question, and the answer key the last step. A ring of identical nodes is not worth printing.
+ * Returns what a step's picture shows, which is nothing for most steps. The answer key pictures the last one. The
+ * worksheet pictures only the first question, because a later picture would give away the answer to an earlier one.
  * @param {import('../track.js').Track} track
  */
-function isPictured({ step, isLast, lesson, moment: { frame } }) {
-  const hasPanels = (step.show ?? lesson.show ?? []).some((shown) => shown !== 'stage');
+function picturedIn({ step, isLast, lesson, moment: { frame } }) {
+  if (!isLast && step !== lesson.steps.find(({ asks }) => asks)) return [];
+  // A slide's text is printed as text.
+  const shows = (step.show ?? lesson.show ?? ['stage']).filter((shown) => shown === 'stage' || shown.kind !== 'text');
   const isUniform = frame.up === frame.nodes && (frame.knows === 0 || frame.knows === frame.nodes) && !frame.cut;
-  return (isLast || step.asks !== undefined) && (hasPanels || !isUniform);
+  // A ring of identical nodes is not worth printing.
+  return isUniform && shows.every((shown) => shown === 'stage') ? [] : shows;
 }
 
 /**
@@ -43,10 +47,11 @@ export async function prepareHandouts(plan, { app, lessons, signal, onProgress }
       const images = new Map();
       for (const place of track.lesson.steps.keys()) {
         track.place = place;
-        if (signal.aborted || !isPictured(track)) continue;
+        const shows = picturedIn(track);
+        if (signal.aborted || shows.length === 0) continue;
         const { commands, at } = track.moment;
         const source = await replay(client, { ...track.setup(), commands }, at, STILL_SPEED);
-        const figure = { ...stepFigure({ track, app }), title: () => '' };
+        const figure = { ...stepFigure({ track, app }, shows), title: () => '' };
         images.set(place, (await stillOf(figure, source, 'light')).toDataURL());
       }
       chapters.push({ track, images });

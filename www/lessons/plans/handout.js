@@ -2,9 +2,11 @@
 import { el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
+import { printedSlide } from '../custom/slide-view.js';
 import { wordsOf } from '../takes.js';
 import { answerWords, taskWords } from '../turn.js';
 
+/** @import { Item } from '../custom/types.js' */
 /** @import { Chapter } from './handout-data.js' */
 
 const STYLE = `
@@ -17,7 +19,7 @@ h2 { margin: 0.6em 0 0.3em; font-size: 13pt; break-after: avoid; }
 small { font-weight: 400; }
 p { margin: 0.3em 0; overflow-wrap: anywhere; }
 article { margin-top: 1em; border-top: 1.5pt solid; }
-.worksheet article + article, section { break-inside: avoid; }
+.worksheet article + article, section, .slide > * { break-inside: avoid; }
 .key article + article { break-before: page; }
 .key { font-size: 9.5pt; }
 ol { margin: 0.3em 0; padding-left: 1.8em; }
@@ -26,6 +28,14 @@ li p { margin: 0.15em 0; }
 /* At the full width of the page, a figure's text is nearly as large as the body text. */
 img { display: block; width: 100%; }
 .key img { width: 88%; margin: auto; }
+.slide { margin: 0.3em 0 0.8em; white-space: pre-line; }
+.slide :is(h2, h3, h4) { margin: 0.4em 0 0.2em; font-size: 1em; }
+.slide img { width: auto; max-width: 100%; max-height: 60mm; }
+.list-item { display: flex; gap: 0.5em; margin: 0.1em 0; }
+.quote { padding-inline-start: 0.7em; border-inline-start: 2pt solid #777; }
+pre { margin: 0.3em 0; padding: 0.4em; border: 0.5pt solid #777; white-space: pre-wrap; overflow-wrap: anywhere; }
+table { margin: 0.3em 0; border-collapse: collapse; }
+th, td { padding: 0.15em 0.6em; border: 0.5pt solid #777; text-align: start; }
 .blank { height: 8mm; margin: 0; border-bottom: 0.5pt solid #777; align-content: end; }
 .correct { font-weight: 700; }`;
 
@@ -43,19 +53,63 @@ const blank = (label = '') => html`<p class="blank">${label}</p>`;
 const termsOf = ({ track }) => track.lesson.terms.map((id) => words.glossary.terms[id]);
 
 /**
- * Returns a step's caption once it has played. The two steps of a Markdown question repeat the previous caption and
- * the question, so they have none. A step's lists follow its caption, unless its picture shows them.
+ * Returns a step's captions. A Markdown lesson's first one is its heading, and a built-in lesson's only says what to
+ * watch. The two steps of a Markdown question begin by repeating the previous caption and the question.
  * @param {Chapter} chapter
  * @param {number} place
  */
-function captionAt({ track, images }, place) {
-  const { steps } = track.lesson;
-  const caption = track.said(place, false);
-  const isRepeat = steps[place].question || (steps[place - 1]?.question && caption === track.said(place, true));
-  const panel = images.has(place) ? undefined : steps[place].show?.at(-1);
-  const items = (typeof panel === 'object' && 'items' in panel && panel.items) || [];
-  const listed = items.map((item) => `${('marker' in item && item.marker) || ''} ${track.words(item.text)}`);
-  return [isRepeat ? '' : caption, ...listed].join(' ');
+function captionsAt({ track }, place) {
+  const { id, steps } = track.lesson;
+  const [before, after] = [track.said(place, true), track.said(place, false)];
+  if (steps[place].question) return [];
+  if (steps[place - 1]?.question) return after === before ? [] : [after];
+  return id === 'custom' ? [...new Set([before, after])] : [after];
+}
+
+/**
+ * Returns the lists, tables, code and images of a step's slide.
+ * @param {import('../types.js').Step} [step]
+ */
+function itemsOf(step) {
+  const panel = step?.show?.at(-1);
+  return ((typeof panel === 'object' && panel.items) || []).filter(({ type }) => type !== 'title');
+}
+
+/**
+ * Returns whether an item is another one, perhaps without some of its fragments.
+ * @param {Item} item
+ * @param {Item} [other]
+ */
+function isPartOf(item, other) {
+  const spans = item.type === 'code' ? [item] : item.type === 'table' ? item.rows.flat(2) : item.spans;
+  return (
+    other?.type === item.type && spans.every(({ text }) => other.text.includes(text.replaceAll('\u2028', ' ').trim()))
+  );
+}
+
+/**
+ * Returns a step's slide, unless the next printed step has all of it too.
+ * @param {Chapter} chapter
+ * @param {number} place
+ * @param {number} [next]
+ */
+function slideAt({ track }, place, next = -1) {
+  const [items, later] = [place, next].map((at) => itemsOf(track.lesson.steps[at]));
+  const isRepeated = items.every((item, index) => isPartOf(item, later[index]));
+  return isRepeated ? nothing : printedSlide(items, (text) => track.words(text));
+}
+
+/**
+ * Returns some steps, with each caption once.
+ * @param {Chapter} chapter
+ * @param {number[]} places
+ */
+function stepsAt(chapter, places) {
+  const captions = places.map((place) => captionsAt(chapter, place));
+  return places.map((place, index) => {
+    const text = captions[index].filter((caption) => !captions[index - 1]?.includes(caption)).join(' ');
+    return [text ? html`<p dir="auto">${text}</p>` : nothing, slideAt(chapter, place, places[index + 1])];
+  });
 }
 
 /**
@@ -91,9 +145,9 @@ function worksheet(chapter) {
   return ends.map((end, index) => {
     const lead = [...steps.keys()].slice(index ? ends[index - 1] + 1 : 0, end + 1).filter((at) => !steps[at].reveals);
     const { setup } = wordsOf(chapter.track.lesson);
-    const text = setup ? chapter.track.words(setup) : lead.map((place) => captionAt(chapter, place)).join(' ');
+    const text = setup ? html`<p>${chapter.track.words(setup)}</p>` : stepsAt(chapter, lead);
     const lines = Array.from({ length: WRITING_LINES }, (_, line) => blank(line === 0 ? words.handout.observe : ''));
-    return html`<section><p>${text}</p>${imageAt(chapter, end)}${questionAt(chapter, end, false)}${lines}</section>`;
+    return html`${text}<section>${imageAt(chapter, end)}${questionAt(chapter, end, false)}${lines}</section>`;
   });
 }
 
@@ -102,7 +156,10 @@ function answerKey(chapter) {
   const { track } = chapter;
   const { why, takeaway, teacher, result = '', so = '' } = wordsOf(track.lesson);
   const steps = track.lesson.steps.map(
-    ({ reveals, asks, note = '' }, place) => html`<li><p>${captionAt(chapter, place)}</p>
+    (
+      { reveals, asks, note = '' },
+      place,
+    ) => html`<li><p>${captionsAt(chapter, place).join(' ')}</p>${slideAt(chapter, place, place + 1)}
       ${questionAt(chapter, place, true)}
       ${reveals ? labeled(words.speaker.answer, track.words(result) || track.option(track.questionAt(place).answer)) : nothing}
       ${reveals ? track.words(so) : nothing}${asks ? nothing : labeled(words.speaker.notes, track.words(note))}

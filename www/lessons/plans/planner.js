@@ -3,29 +3,25 @@ import { Dialog } from '../../ui/dialog.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { COURSE } from '../course.js';
-import { minutesOf, titleOf } from '../custom/outline.js';
-import { myLessons, myPlans } from '../custom/store.js';
+import { minutesOf } from '../custom/outline.js';
+import { myPlans, namedLessons, refreshed } from '../custom/store.js';
 import { way } from '../strip.js';
 import { wordsOf } from '../takes.js';
 import { openHandout } from './handout.js';
 import { prepareHandouts } from './handout-data.js';
-import { presets, sharedPlan } from './plan.js';
+import { hasMarkdown, nameOf, presets, sharedPlan } from './plan.js';
 
 /** @import { Plan, PlanItem } from './plan.js' */
 /** @typedef {{ target: HTMLInputElement }} InputEvent */
 
 /** @param {PlanItem} item */
 function summaryOf(item) {
-  if (typeof item !== 'string') return { name: titleOf(item.markdown), minutes: minutesOf(item.markdown) };
+  if (typeof item !== 'string') {
+    return { name: nameOf(item), minutes: hasMarkdown(item) ? minutesOf(item.markdown) : item.minutes };
+  }
   const lesson = COURSE.find(({ id }) => id === item);
   return { name: lesson ? wordsOf(lesson).name : item, minutes: lesson?.minutes ?? 0 };
 }
-
-/**
- * Brings in the latest edits of a stored lesson. If it was deleted, the plan keeps its own copy.
- * @param {PlanItem} item
- */
-const refreshed = (item) => (typeof item === 'string' || !item.id ? item : { ...item, ...myLessons.get(item.id) });
 
 export class Planner {
   /** Closing discards the handouts, whether they are ready or not. */
@@ -46,6 +42,7 @@ export class Planner {
   constructor(app, lessons) {
     this.#app = app;
     this.#lessons = lessons;
+    myPlans.onChangeElsewhere(() => this.#dialog.isOpen && this.#draw());
   }
 
   open() {
@@ -63,8 +60,7 @@ export class Planner {
 
   get #plan() {
     const plans = this.#plans;
-    const plan = plans.find(({ id }) => id === this.#id) ?? plans[0];
-    return { ...plan, lessons: plan.lessons.map(refreshed) };
+    return refreshed(plans.find(({ id }) => id === this.#id) ?? plans[0]);
   }
 
   /** @param {string} id */
@@ -93,9 +89,12 @@ export class Planner {
     const { id, name, lessons } = this.#plan;
     const isOwn = myPlans.get(id) !== undefined;
     const minutes = lessons.reduce((sum, item) => sum + summaryOf(item).minutes, 0);
-    const available = [...myLessons.entries, ...COURSE.map((lesson) => lesson.id)];
+    const available = [
+      ...namedLessons().map(({ id, markdown, name }) => ({ name, item: { id, markdown } })),
+      ...COURSE.map((lesson) => ({ name: wordsOf(lesson).name, item: lesson.id })),
+    ];
     const add = () => {
-      this.#edit({ lessons: [...lessons, available[this.#list('plan-add').selectedIndex]] });
+      this.#edit({ lessons: [...lessons, available[this.#list('plan-add').selectedIndex].item] });
       this.#dialog.element.querySelector('li:last-child')?.scrollIntoView({ block: 'nearest' });
     };
     const rename = (/** @type {InputEvent} */ { target }) => this.#edit({ name: target.value.trim() || text.untitled });
@@ -110,7 +109,7 @@ export class Planner {
         ${isOwn ? way(words.myLessons.delete, () => this.#delete()) : nothing}</div>
       <ol>${lessons.map((_, index) => this.#row(lessons, index))}</ol>`;
     const footer = html`<div class="group fields"><div class="field"><label for="plan-add">${text.lesson}</label>
-        <select id="plan-add">${available.map((item) => html`<option>${summaryOf(item).name}</option>`)}</select></div>
+        <select id="plan-add">${available.map((one) => html`<option>${one.name}</option>`)}</select></div>
         ${way(text.add, add)}</div>
       ${way(text.start, () => this.#withPlan((plan) => this.#start(plan)), 'primary', isEmpty)}
       ${way(words.myLessons.share, () => this.#withPlan((plan) => this.#share(plan)), '', isEmpty)}
@@ -170,7 +169,7 @@ export class Planner {
     try {
       for (const item of plan.lessons.filter((one) => typeof one !== 'string')) {
         await this.#lessons.rehearsed(item).catch((cause) => {
-          throw new Error(`${titleOf(item.markdown)}: ${cause.message}`, { cause });
+          throw new Error(`${nameOf(item)}: ${cause.message}`, { cause });
         });
       }
       await action(plan);

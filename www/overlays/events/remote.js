@@ -109,7 +109,7 @@ export function remoteActions(app, column) {
           await goTo(place);
         },
       },
-      storyLine: { act: (_, line, at) => goToLine(line, at) },
+      storyLine: { act: (_, line, at) => session.pauseFor(() => goToLine(line, at)) },
       earlier: {
         keys: ['Backspace'],
         can() {

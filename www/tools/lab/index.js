@@ -23,7 +23,7 @@ export default (app) => {
   }
   return {
     actions: {
-      lab: { keys: ['q'], needs: 'turn', needsOwnRun: true, place: 'more', act: (_, handed) => open(handed) },
+      lab: { keys: ['q'], needs: 'turn', needsOwnRun: true, chooses: 'nodes', place: 'more', act: (_, handed) => open(handed) },
     },
   };
 };

@@ -1,5 +1,6 @@
 /** The Lab: runs the chosen question in the pool, and keeps its form and its output in step. The stage's run goes on. */
 import { Refusal } from '../../engine/client.js';
+import { isLocked } from '../../session/allowed.js';
 import { el } from '../../ui/dom.js';
 import { translated, words } from '../../words/words.js';
 import { Form } from './form.js';
@@ -81,7 +82,8 @@ export class Lab {
     this.#listing = new AbortController();
     const { signal } = this.#listing;
     try {
-      const ready = await this.#app.pool.run((worker) => readyQuestions(worker, stage), signal);
+      const all = await this.#app.pool.run((worker) => readyQuestions(worker, stage), signal);
+      const ready = all.filter(({ question }) => !isLocked(question.knob));
       signal.throwIfAborted();
       this.#list.replaceChildren(...ready.map((one) => this.#questionButton(one)));
       this.#form.element.hidden = false;
@@ -161,7 +163,8 @@ export class Lab {
   /** The settings that can be varied. */
   get #knobs() {
     const { knobs = [], topology } = this.#stage?.protocol ?? {};
-    return topology === 'used' ? [...knobs, topologyKnob(this.#app.catalog)] : knobs;
+    const all = topology === 'used' ? [...knobs, topologyKnob(this.#app.catalog)] : knobs;
+    return all.filter(({ name }) => !isLocked(name));
   }
 
   /**

@@ -21,6 +21,7 @@ export default (app) => {
     actions: {
       program: {
         keys: ['h'],
+        chooses: 'protocol',
         needs: 'turn',
         place: 'more',
         on: () => editor.value?.isOpen ?? false,
@@ -31,7 +32,7 @@ export default (app) => {
       },
       openChallenge: { needs: 'turn', act: async (_, name) => (await editor.load()).openNamed(name) },
       stepProgram: { act: (_, move) => editor.value?.stepper.move(move) },
-      editProgram: { needs: 'turn', act: async (_, source) => (await editor.load()).openExample(source) },
+      editProgram: { needs: 'turn', chooses: 'protocol', act: async (_, source) => (await editor.load()).openExample(source) },
     },
     routes: { editor: openAddress },
     files: {

@@ -20,7 +20,7 @@
 const LINK = '\uE000';
 /** A run of text without spaces, quotes or angle brackets. A link lies within one. */
 const WORD = /[^\s"<>]+/g;
-const FRAGMENT = /(#(?:write|run)=[\w-]*(?:\.[\w-]+)?)(?:&[\w=.-]*[\w=-])*/;
+const FRAGMENT = /(#(?:write|run)=[\w-]*(?:\.[\w-]+(?:%5F)?)?)(?:&[\w=.-]*[\w=-])*/;
 /** What stands before a fragment: the last address with a scheme, or else a path without one. */
 const ADDRESS = /(?:https?|file):\/\/(?!.*:\/\/).*$/i;
 const PATH = /(?<![^,;:|([])[^,;:|([]*(?:\/|\.html?)[^,;:]*$/i;

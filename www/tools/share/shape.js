@@ -17,6 +17,9 @@ export function shaped(page, hash, { show, only, lock }) {
   return `${place}${all && `?${all}`}#${hash}`;
 }
 
+/** @param {string} text */
+export const isWebAddress = (text) => /^https?:\/\/[^\s/?#]+\S*$/i.test(text);
+
 /** For a page of one's own. @param {string} link */
 export const recipe = (link) =>
   `<iframe src="${link.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}" title="Gossip Workshop" width="960" height="600" loading="lazy" allow="fullscreen"></iframe>`;

@@ -22,6 +22,7 @@ export default {
       further: 'More on Redis',
     },
     forget: 'Start over',
+    confirmForget: 'Forget your finished lessons, your predictions and where you left off?',
     unknown: (/** @type {string} */ id) => `There is no lesson “${id}”. Open Lessons for the full list.`,
   },
 
@@ -72,6 +73,8 @@ export default {
     /** For a mouse, and for a touch screen. */
     gestures: { click: ['Click', 'Tap'], openCard: ['Right-click', 'Press and hold'] },
     tryNext: (/** @type {string} */ next) => `Your turn: ${next}`,
+    done: (/** @type {string} */ task) => `✓ Done: ${task}`,
+    reached: 'Goal reached.',
     round: (/** @type {number} */ round) => `Round ${count(round)}`,
     between: (/** @type {number} */ from, /** @type {number} */ to) =>
       from === to ? `${decimal(to, 1, 0)} rounds` : `${decimal(from, 1, 0)} to ${decimal(to, 1, 0)} rounds`,
@@ -85,6 +88,10 @@ export default {
     notes: 'Notes',
     answer: 'Answer',
     end: 'End of the lesson',
+    nextLesson: (/** @type {string} */ name) => `Next lesson: ${name}`,
+    endOfPlan: 'This is the last step. Back returns to the one before it.',
+    blank: 'The screen is blank. Any key or button brings the picture back.',
+    inWhatIf: 'What if is open. Page Up selects, and Page Down changes or presses. Esc closes it.',
     options: 'Options',
     guess: (/** @type {string} */ guess) => `The class chose: ${guess}`,
     choose: 'Page Up picks an answer, and Page Down locks it in. To skip the question, press Page Down twice.',

@@ -21,7 +21,7 @@ export default {
     editor: 'Edit lesson',
     stored: 'Changes are saved in this browser, under Lessons.',
     mayExpire: 'Safari can delete saved work after a week. Use Save as Markdown to keep a copy.',
-    unsaved: 'This browser could not save your changes. Save a file or a link before you leave.',
+    unsaved: 'This browser could not save your changes. Save a file before you leave.',
     name: 'Title',
     step: (/** @type {number} */ step) => `Step ${step}`,
     play: 'Play lesson',
@@ -31,6 +31,7 @@ export default {
     editSource: 'Edit Markdown',
     delete: 'Delete',
     confirmDelete: (/** @type {string} */ name) => `Delete “${name}”?`,
+    confirmReplace: (/** @type {string} */ name) => `Replace your lesson “${name}” with this file? Cancel keeps both.`,
     syntax: (/** @type {string} */ limit) =>
       `## Step · > Speaker’s note · - [ ] Wrong answer · - [x] Correct answer · Up to ${limit}`,
     exactTimes: 'The times are exact, so that the lesson repeats your run. Rounding them can change the outcome.',

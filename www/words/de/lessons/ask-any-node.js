@@ -2,7 +2,7 @@ export default {
   name: 'Eventual Consistency',
   goal: 'Angeben, worauf sich ein Client verlassen kann, wenn er einen beliebigen Knoten fragt.',
   setup:
-    'Acht Knoten speichern je eine Kopie der Adresse eines Ladens: {oak}. Pro Runde tauscht jeder mit einem ' +
+    'Acht Knoten speichern je eine Kopie der Adresse eines Ladens: {oak}. Diese Knoten hören nie auf. Pro Runde tauscht jeder mit einem ' +
     'zufälligen Partner Updates aus. Knoten 3 ändert die Adresse in {elm}, und eine Runde später fragt ein Client ' +
     'Knoten 8.',
   steps: {

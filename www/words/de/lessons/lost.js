@@ -5,7 +5,7 @@ export default {
     'Ein Netz aus 16 Knoten verliert die Hälfte aller Nachrichten. Wer ein Update erhält, sendet es an vier ' +
     'zufällige Knoten, einen pro Runde, und hört dann auf. Knoten 1 schreibt ein Update.',
   steps: {
-    meet: 'Dieses Netz verliert jede zweite Nachricht. Knoten 1 sendet „{pizza}“ pro Runde an einen Knoten.',
+    meet: 'Jede zweite Nachricht geht verloren. Knoten 1 sendet „{pizza}“ einmal pro Runde, nur viermal.',
     guess: [
       'Um Verkehr zu sparen, sendet jeder Knoten ein Update viermal und hört dann auf.',
       'Jeder sendet ein Update viermal und hört dann auf, auch Knoten 1, trotz zweier Verluste.',

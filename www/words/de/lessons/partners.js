@@ -5,7 +5,7 @@ export default {
     'Zwölf Knoten bilden der Reihe nach einen Ring, und jeder erreicht nur seine beiden Nachbarn. Knoten 4 und 10 ' +
     'stürzen ab. Knoten 1 hat ein Update, und der Gossip hört nie auf.',
   steps: {
-    ring: 'In diesem Netz erreicht jeder Knoten nur seine zwei Partner. Was, wenn einige abstürzen?',
+    ring: 'Jeder Knoten erreicht nur seine zwei Partner und hört nie auf. Was, wenn einige abstürzen?',
     guess: 'Knoten 4 und 10 sind abgestürzt, und Knoten 1 hat ein Update.',
     stuck: [
       'Das Update kann nur den Verbindungen folgen.',

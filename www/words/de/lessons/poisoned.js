@@ -6,7 +6,7 @@ export default {
     'ein gekipptes Bit die Version von Knoten 2 auf über eine Milliarde hebt. Dann schreibt ein Client „{sushi}“ ' +
     'als Version 2 auf Knoten 3.',
   steps: {
-    first: '2008 legten Bitfehler Amazon S3 lahm. Unser vereinfachtes Modell verbreitet einen Wert.',
+    first: '2008 legten Bitfehler Amazon S3 lahm. Unser einfaches Modell sendet einen Wert ohne Ende.',
     flip: [
       'In einer Nachricht von Knoten 1 kippt ein Bit.',
       'Ein gekipptes Bit macht auf dem Weg zu Knoten 2 aus Version 1 die Version {high}.',

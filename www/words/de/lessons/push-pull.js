@@ -6,7 +6,7 @@ export default {
     'zufälligen anderen. Bei Pull fragt jeder Knoten pro Runde einen zufälligen anderen.',
   steps: {
     start: [
-      'Push: Pro Runde sendet jeder informierte Knoten das Update an einen zufälligen anderen.',
+      'Push: Pro Runde sendet jeder Informierte das Update an einen Zufälligen, und hört nie auf.',
       'Push: Wer das Update hat, sendet es pro Runde an einen Zufälligen. Nach {startRounds}: 9 von 12.',
     ],
     guess: 'Drei Knoten fehlen noch. Sie können auf einen Push warten oder per Pull jemanden fragen.',
@@ -44,9 +44,9 @@ export default {
     same: 'Kein Unterschied',
   },
   why:
-    'Am Ende trifft Push selten Uninformierte, Pull aber fast immer Informierte. So ist Pull früher fertig, mit ' +
-    'weniger Kopien des Updates. Doch seine Anfragen hören nie auf.',
-  takeaway: 'Pull erreicht die letzten Knoten früher, fragt aber unaufhörlich nach.',
+    'Am Ende trifft Push selten Uninformierte, Pull aber fast immer Informierte. So ist Pull früher fertig. ' +
+    'Hier hört keiner auf, doch nur Push könnte es: Pull muss ständig nach Neuem fragen.',
+  takeaway: 'Pull erreicht die letzten Knoten früher, sendet aber auch ohne Neuigkeit.',
   labels: {
     push: 'Push',
     pull: 'Pull',

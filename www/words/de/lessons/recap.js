@@ -6,7 +6,7 @@ export default {
     'abstürzen, und das Netz kann beliebig lange geteilt sein.',
   steps: {
     crash: [
-      'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus.',
+      'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus. Keiner hört je auf.',
       'Kein Knoten ist unentbehrlich: Gossip läuft auch ohne ein Drittel von ihnen.',
     ],
     guess: 'Alle vier starten neu, und das Netz zerfällt. Diese Knoten hören nie auf zu senden.',

@@ -6,7 +6,7 @@ export default {
     'Runde seinen Wert an einen zufälligen anderen. Bei Pull fragt jeder pro Runde einen zufälligen anderen.',
   steps: {
     miss: [
-      'Knoten 3 ist abgestürzt, mit {pizza} auf der Platte. Nun schreibt Knoten 1 {sushi}.',
+      'Knoten 3 fiel aus, mit {pizza} auf der Platte. Knoten 1 schreibt {sushi}. Keiner hört je auf.',
       'Knoten 3 ist ausgefallen und verpasst den Wechsel von {pizza} zu {sushi}.',
     ],
     guess: 'Knoten 3 startet mit {pizza} neu. Die anderen senden hier ohne Limit, und nichts geht verloren.',

@@ -6,7 +6,7 @@ export default {
     'vier Runden lang an je einen zufälligen anderen. Nach 20 Runden endet die Partition.',
   steps: {
     write: [
-      'Das Netz zerfällt, und Knoten 5 schreibt „{sushi}“.',
+      'Das Netz zerfällt, und Knoten 5 schreibt „{sushi}“. Jeder Knoten sendet nur viermal.',
       'Eine Netzwerkpartition hält den Wert von Knoten 5, {sushi}, von den Knoten 1–4 fern.',
     ],
     guess: 'Jeder sendet einen neuen Wert, ein Gerücht, vier Runden lang. Die Partition endet in Runde 20.',

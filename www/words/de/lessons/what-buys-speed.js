@@ -6,7 +6,7 @@ export default {
     '3. So erreicht es 1.000 Knoten in etwa 8 Runden. Nun wird der Fanout auf 6 verdoppelt.',
   steps: {
     spread: [
-      'Geht Gossip schneller? Hier sendet jeder informierte Knoten pro Runde an 3 andere.',
+      'Geht Gossip schneller? Hier sendet jeder Informierte pro Runde an 3 andere, ohne Ende.',
       'Jeder Informierte sendet pro Runde an 3 andere: Der Fanout ist 3. Für alle 1.000: {rounds}.',
     ],
     guess: 'Für mehr Tempo verdoppeln wir den Fanout: Jeder informierte Knoten sendet an 6 andere.',

@@ -2,7 +2,7 @@ export default {
   name: 'Consistencia eventual',
   goal: 'Decir qué puede suponer un cliente, y qué no, al leer de un nodo cualquiera.',
   setup:
-    'Ocho nodos guardan una copia de la dirección de una tienda: {oak}. En cada ronda, cada uno intercambia ' +
+    'Ocho nodos guardan una copia de la dirección de una tienda: {oak}. Estos nodos nunca paran. En cada ronda, cada uno intercambia ' +
     'actualizaciones con otro al azar. El nodo 3 cambia la dirección a {elm} y, una ronda después, un cliente ' +
     'pregunta al nodo 8.',
   steps: {

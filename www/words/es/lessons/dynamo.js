@@ -9,7 +9,7 @@ export default {
     write: 'El nodo 2 añade pizza y responde al cliente cuando W = 2 la tienen: un cuórum de escritura.',
     read: 'Una lectura espera a R = 2 de los 3. Entre dos cualesquiera, uno tiene la escritura: R + W > N.',
     guess: 'Caen dos de las tres réplicas. Una escritura sigue necesitando W = 2 copias.',
-    fallback: 'Para añadir sopa, el nodo 2 lee antes dos copias. Sin 3 ni 4, pregunta al 5 y al 7.',
+    fallback: 'El cliente lee su carrito antes de añadir sopa. Sin 3 ni 4, el nodo 2 pregunta al 5 y al 7.',
     hint: '5 y 7 guardan la escritura para 3 y 4, como hints. Estos cuentan para W: un cuórum laxo.',
     stale: 'El precio: si ahora 3 y 4 se reinician y 2 se cae, el cliente lee un carrito sin la sopa.',
     handoff: 'Rebobinamos, con el nodo 2 aún activo. La entrega: 5 y 7 pasan sus hints y luego los borran.',

@@ -5,7 +5,7 @@ export default {
     'Una red de 16 nodos pierde la mitad de los mensajes. El nodo que recibe una actualización la envía a cuatro ' +
     'nodos al azar, uno por ronda, y se detiene. El nodo 1 escribe una actualización.',
   steps: {
-    meet: 'Esta red pierde la mitad de los mensajes. El nodo 1 envía «{pizza}» a un nodo por ronda.',
+    meet: 'Se pierde la mitad de los mensajes. El nodo 1 envía «{pizza}» una vez por ronda, cuatro veces.',
     guess: [
       'Para ahorrar tráfico, cada nodo envía un valor cuatro veces y se detiene.',
       'Cada nodo envía un valor cuatro veces y se detiene. El nodo 1 ya paró, pese a dos pérdidas.',

@@ -5,7 +5,7 @@ export default {
     'Doce nodos forman un anillo en orden numérico, y cada uno solo habla con sus dos vecinos. Los nodos 4 y 10 se ' +
     'caen. El nodo 1 tiene un valor nuevo, y el gossip nunca se detiene.',
   steps: {
-    ring: 'En esta red, cada nodo solo llega a sus dos vecinos. ¿Y si algunos se caen?',
+    ring: 'Cada nodo solo llega a sus dos vecinos, y nunca para. ¿Y si algunos se caen?',
     guess: 'Los nodos 4 y 10 se han caído, y el nodo 1 tiene un valor nuevo.',
     stuck: [
       'El valor solo puede viajar por los enlaces.',

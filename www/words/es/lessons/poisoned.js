@@ -6,7 +6,7 @@ export default {
     'hasta que un bit alterado sube la versión del nodo 2 a más de mil millones. Luego un cliente escribe ' +
     '«{sushi}» en el nodo 3 como versión 2.',
   steps: {
-    first: 'En 2008, unos bits alterados pararon Amazon S3. Nuestro modelo simplificado difunde un valor.',
+    first: 'En 2008, unos bits alterados pararon Amazon S3. Aquí, los nodos difunden un valor sin parar.',
     flip: [
       'Un solo bit cambia en un mensaje del nodo 1.',
       'Un bit alterado convierte la versión 1 en {high} de camino al nodo 2.',

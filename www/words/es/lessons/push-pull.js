@@ -6,7 +6,7 @@ export default {
     'Con pull, cada nodo pregunta a otro al azar en cada ronda.',
   steps: {
     start: [
-      'Push: en cada ronda, cada nodo informado envía el valor a otro al azar.',
+      'Push: en cada ronda, cada nodo informado envía el valor a otro al azar, y nunca para.',
       'Push: cada nodo informado avisa a uno al azar por ronda. Tras {startRounds}, lo saben 9 de 12.',
     ],
     guess: 'Faltan tres nodos. Pueden esperar un push, o hacer pull: preguntar a otro al azar.',
@@ -45,8 +45,8 @@ export default {
   },
   why:
     'Al final, un push rara vez da con un nodo sin informar, pero un pull casi siempre da con uno informado. Así, ' +
-    'pull acaba antes y con menos copias. Pero nunca deja de preguntar.',
-  takeaway: 'Pull llega antes a los últimos nodos, pero nunca deja de preguntar.',
+    'pull acaba antes. Aquí ninguno para, pero solo push podría: pull debe seguir preguntando.',
+  takeaway: 'Pull llega antes a los últimos nodos, pero envía aunque no haya novedades.',
   labels: {
     push: 'Push',
     pull: 'Pull',

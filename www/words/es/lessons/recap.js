@@ -6,7 +6,7 @@ export default {
     'caerse y la red puede quedar dividida por tiempo indefinido.',
   steps: {
     crash: [
-      'Cae un tercio de los nodos, y un valor empieza a difundirse.',
+      'Cae un tercio de los nodos, y un valor empieza a difundirse. Estos nodos nunca paran.',
       'Ningún nodo es esencial: el gossip funciona con un tercio de ellos caído.',
     ],
     guess: 'Los cuatro se reinician y la red se parte. Estos nodos nunca dejan de enviar.',

@@ -6,7 +6,7 @@ export default {
     'valor a otro al azar en cada ronda. Con pull, cada nodo pregunta a otro al azar en cada ronda.',
   steps: {
     miss: [
-      'El nodo 3 se ha caído, con {pizza} en su disco. Ahora el nodo 1 escribe {sushi}.',
+      'El nodo 3 se ha caído, con {pizza} en su disco. El 1 escribe {sushi}. Los nodos nunca paran.',
       'El nodo 3 está caído y se pierde el cambio de {pizza} a {sushi}.',
     ],
     guess: 'El nodo 3 reinicia con {pizza}. Aquí los demás envían sin límite, y no se pierde ningún mensaje.',

@@ -6,7 +6,7 @@ export default {
     'otro al azar en cada ronda y para tras cuatro envíos. La partición acaba tras 20 rondas.',
   steps: {
     write: [
-      'La red se parte, y el nodo 5 escribe «{sushi}».',
+      'La red se parte, y el nodo 5 escribe «{sushi}». Cada nodo para tras cuatro envíos.',
       'Una partición de red impide que el valor del nodo 5, {sushi}, llegue a los nodos 1–4.',
     ],
     guess: 'Cada nodo reenvía un valor nuevo, un rumor, cuatro rondas. La partición acaba en la ronda 20.',

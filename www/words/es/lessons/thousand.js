@@ -5,7 +5,7 @@ export default {
     'Uno de 1000 nodos tiene un valor nuevo. En cada ronda, cada nodo que lo tiene lo envía por push a otros tres ' +
     'al azar.',
   steps: {
-    guess: 'Uno de 1000 nodos tiene un valor nuevo. En cada ronda, cada informado avisa a 3 al azar.',
+    guess: 'Uno de 1000 nodos tiene un valor nuevo. Cada informado avisa a 3 al azar por ronda, sin parar.',
     start: [
       'Un nodo avisa a tres; luego, cuatro avisan a doce.',
       'Cada uno avisa a tres: casi ×4 por ronda, {counts}. En escala logarítmica, una recta.',

@@ -6,7 +6,7 @@ export default {
     '1000 nodos en unas 8 rondas. Ahora se duplica el fanout a 6.',
   steps: {
     spread: [
-      '¿Se puede acelerar el gossip? Aquí cada nodo informado avisa a 3 por ronda.',
+      '¿Se puede acelerar el gossip? Aquí cada nodo informado avisa a 3 por ronda, sin parar.',
       'Cada nodo informado avisa a 3 por ronda: el fanout es 3. Los 1000 lo saben en {rounds}.',
     ],
     guess: 'Para acelerarlo, duplicamos el fanout: cada nodo informado avisará a 6.',

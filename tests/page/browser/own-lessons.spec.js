@@ -1,0 +1,219 @@
+// A teacher's material is neither lost nor leaked: notes, edits, two tabs, a full storage, handouts and the speaker's view.
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { packWithNotes, single } from '../../../www/lessons/plans/plan.js';
+import { unpack } from '../../../www/session/link.js';
+import words from '../../../www/words/en.js';
+import { saveAs } from './downloads.js';
+import { dropFile, expect, newProfile, openRun, press, test } from './fixtures.js';
+import { finishStep, settled, stepOf } from './lesson.js';
+
+const fixture = (name) => readFileSync(new URL(`../../fixtures/lessons/cases/${name}`, import.meta.url), 'utf8');
+const NOTES = fixture('notes.md');
+const WEEK = fixture('week3.md').replace('until', 'duration 0.2s\nuntil');
+const BUILT = 'www/dist/gossip-workshop.html';
+const planIn = (address) => unpack(new URL(address).hash, 'plan', 2);
+
+async function dropLesson(page, name, text) {
+  await dropFile(page, name, text);
+  await finishStep(page, 'custom/1');
+}
+
+async function popupOf(page, act) {
+  const [popup] = await Promise.all([page.waitForEvent('popup'), act()]);
+  return popup;
+}
+
+async function speakerView(page) {
+  await page.getByText(words.top.more, { exact: true }).click();
+  return popupOf(page, () => page.locator('[data-action=speaker]').click());
+}
+
+async function expectNotes(page, areShown) {
+  await finishStep(page, 'custom/1');
+  const speaker = await speakerView(page);
+  await expect(speaker.locator('body')).toContainText('Node 1 gets an update.');
+  expect((await speaker.locator('body').textContent()).includes('PRIVATE')).toBe(areShown);
+  await speaker.close();
+}
+
+async function editMarkdown(page, title) {
+  await press(page, 'Lessons');
+  await press(page, `${words.myLessons.edit}: ${title}`);
+  await press(page, words.myLessons.editSource);
+  return page.getByLabel('Markdown', { exact: true });
+}
+
+async function handout(page, kind) {
+  await press(page, 'Lessons');
+  await press(page, words.plans.title);
+  await press(page, words.plans.print);
+  return popupOf(page, () => press(page, words.handout[kind]));
+}
+
+test('students get no notes, and the teacher keeps hers in her tab and her copy', async ({ page, browser }, info) => {
+  await openRun(page, 'nodes 7', '', BUILT);
+  await dropLesson(page, 'notes.md', NOTES);
+  expect(await planIn(page.url())).not.toContain('PRIVATE');
+  await page.reload();
+  await expectNotes(page, true);
+  await press(page, 'Share');
+  await expect(page.getByRole('dialog')).toContainText(words.share.noNotes);
+  const link = await page.getByLabel('Link', { exact: true }).inputValue();
+  await page.getByLabel(words.share.shown.embed).check();
+  const [embedded] = /http[^"]+/.exec(await page.getByLabel(words.share.frame).inputValue());
+  for (const address of [link, embedded]) expect(await planIn(address)).not.toContain('PRIVATE');
+  const theirs = await saveAs(page, words.share.savePage, info.outputPath('theirs.html'));
+  const hers = await saveAs(page, words.share.saveOwn, info.outputPath('hers.html'));
+
+  for (const address of [link, pathToFileURL(theirs).href, pathToFileURL(hers).href]) {
+    const other = await newProfile(browser);
+    await other.goto(address);
+    await expectNotes(other, address.endsWith('hers.html'));
+    expect(await planIn(other.url())).not.toContain('PRIVATE');
+    await other.context().close();
+  }
+});
+
+test('an old link keeps its notes across a reload, but not in the address bar', async ({ page }) => {
+  await page.goto(`index.html#${await packWithNotes(single(NOTES))}`);
+  await finishStep(page, 'custom/1');
+  expect(await planIn(page.url())).not.toContain('PRIVATE');
+  await page.reload();
+  await expectNotes(page, true);
+});
+
+test('an edit reaches the player, a reload, Share and the handouts', async ({ page }) => {
+  await openRun(page, 'nodes 7');
+  await dropLesson(page, 'week3.md', WEEK);
+  const source = await editMarkdown(page, 'Week 3: Stale after a crash');
+  await source.fill(WEEK.replace('in {rounds} rounds', 'by now').replace('Only if node 1 is alive', 'Perhaps'));
+  await press(page.getByRole('dialog'), words.notice.close);
+  await expect(page.locator('#sentence')).toContainText('by now');
+  await page.reload();
+  await expect(page.locator('#sentence')).toContainText('by now');
+  await press(page, 'Share');
+  expect(await planIn(await page.getByLabel('Link', { exact: true }).inputValue())).toContain('Perhaps');
+  await press(page.getByRole('dialog'), words.notice.close);
+
+  const sheet = await handout(page, 'worksheet');
+  await expect(sheet.locator('body')).toContainText('C. Perhaps');
+  await expect(sheet.locator('body')).toContainText('Node 3 crashes, then node 1 gets an update. The update reached');
+  // A picture of the second question would show that node 3 stayed stale.
+  await expect(sheet.getByRole('img')).toHaveCount(1);
+});
+
+test('a deck’s worksheet keeps its list, table and code, and has no empty picture', async ({ page }) => {
+  await openRun(page, 'nodes 7');
+  await dropLesson(page, 'marp.md', fixture('marp-quiz.md'));
+  const sheet = await handout(page, 'worksheet');
+  await expect(sheet.getByRole('listitem')).toHaveText(['1.Why gossip?', '2.Push vs. pull', '3.Failure detection']);
+  await expect(sheet.getByRole('columnheader')).toHaveText(['Protocol', 'Rounds', 'Messages']);
+  await expect(sheet.locator('pre')).toContainText('def on_tick():');
+  await expect(sheet.getByRole('img')).toHaveCount(0);
+});
+
+test('two tabs do not overwrite each other’s edits', async ({ page, context }) => {
+  await openRun(page, 'nodes 7');
+  await dropLesson(page, 'notes.md', NOTES);
+  const first = await editMarkdown(page, 'Quiz');
+  const other = await context.newPage();
+  await openRun(other, 'nodes 7');
+  const second = await editMarkdown(other, 'Quiz');
+  await second.fill(`${NOTES}\n## From the second tab\n`);
+  await expect(first).toHaveValue(/From the second tab/);
+  await first.press('ControlOrMeta+End');
+  await first.pressSequentially('## First');
+  await expect(second).toHaveValue(/From the second tab\n## First$/);
+});
+
+test('a full storage is reported, and the tab asks before it closes', async ({ page }) => {
+  await openRun(page, 'nodes 7');
+  await page.evaluate(() => {
+    for (let size = 1 << 22; size > 0; size >>= 1) {
+      try {
+        localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
+      } catch {
+        // A smaller one may still fit.
+      }
+    }
+  });
+  await dropFile(page, 'notes.md', NOTES);
+  await expect(page.getByText(words.myLessons.unsaved)).toBeVisible();
+  await page.keyboard.press('Tab');
+  const [dialog] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
+  expect(dialog.type()).toBe('beforeunload');
+  await dialog.dismiss();
+});
+
+test('a deck with the same file name and title replaces a stored one only if the teacher agrees', async ({ page }) => {
+  const deck = (week) => `# Distributed Systems\n\n## Week ${week}\n`;
+  await openRun(page, 'nodes 7');
+  for (const [week, answer] of [[1], [2, 'dismiss'], [3, 'accept']]) {
+    if (answer) page.once('dialog', (dialog) => dialog[answer]());
+    await dropFile(page, 'slides.md', deck(week));
+    await expect(page.locator('#sentence')).toHaveText(`Week ${week}`);
+  }
+  await press(page, 'Lessons');
+  await press(page, 'Distributed Systems (2)');
+  await expect(page.locator('#sentence')).toHaveText('Week 2');
+  await press(page, 'Lessons');
+  await expect(page.locator('.my-lessons .own')).toHaveCount(2);
+});
+
+test('Start over asks first', async ({ page }) => {
+  const last = stepOf('four-nodes', 'last');
+  await page.goto(`index.html${last.hash}`);
+  await settled(page, last.key);
+  await press(page, 'Lessons');
+  for (const [answer, ticks] of [
+    ['dismiss', 1],
+    ['accept', 0],
+  ]) {
+    page.once('dialog', (dialog) => dialog[answer]());
+    await press(page, words.course.forget);
+    await expect(page.locator('.tick')).toHaveCount(ticks);
+  }
+});
+
+test('the speaker’s view follows a blank screen and What if, and a plan’s end leaves a way back', async ({ page }) => {
+  await openRun(page, 'nodes 7');
+  await dropLesson(page, 'notes.md', NOTES);
+  const speaker = await speakerView(page);
+  const next = speaker.getByRole('button', { name: words.lesson.next, exact: true });
+  await next.click();
+  await expect(speaker.locator('body')).toContainText(words.speaker.choose);
+  await speaker.keyboard.press('.');
+  await expect(speaker.locator('.now')).toHaveText(words.speaker.blank);
+  await next.click();
+  await expect(page.locator('html[data-dark]')).toHaveCount(0);
+  await settled(page, 'custom/2');
+
+  await speaker.keyboard.press(',');
+  await expect(speaker.locator('body')).toContainText(words.speaker.inWhatIf);
+  await expect(speaker.locator('body')).not.toContainText(words.speaker.choose);
+  await speaker.keyboard.press('Escape');
+  await expect(speaker.locator('body')).toContainText(words.speaker.choose);
+
+  await speaker.keyboard.press('b');
+  await speaker.keyboard.press('PageDown');
+  await finishStep(page, 'custom/3');
+  await speaker.keyboard.press('PageDown');
+  await expect(speaker.locator('.now')).toHaveText(words.speaker.endOfPlan);
+  await speaker.keyboard.press('PageUp');
+  await settled(page, 'custom/2');
+});
+
+test('a task at the slider is marked as done only at its goal, and its answer opens', async ({ page }) => {
+  const last = stepOf('tombstones', 'last');
+  await page.goto(`index.html${last.hash}&task`);
+  await settled(page, last.key);
+  const slider = page.locator('#lesson-slider');
+  // The node is down for 30 s, so 45 s is enough but not the shortest.
+  await slider.fill('5');
+  await expect(page.locator('.lesson-result')).toContainText('45');
+  await expect(page.locator('#sentence')).not.toContainText('✓');
+  await slider.fill('4');
+  await expect(page.locator('#sentence')).toContainText('✓');
+  await expect(page.locator('.lesson-solution[aria-live]')).toContainText(`${words.lesson.reached} 35 s`);
+});

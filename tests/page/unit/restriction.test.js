@@ -1,0 +1,44 @@
+// Restrict controls, on the real App: its boxes are the system's own actions, and each removes only those.
+import '../app/window.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { CLUSTER } from '../../../www/actions/cluster.js';
+import { allowedActions, BOXES, boxesOf } from '../../../www/tools/share/restriction.js';
+import { app, open } from '../app/app.js';
+import { glue } from '../views/render.js';
+
+async function boxesFor(protocol) {
+  await open(glue.parse_scenario(`gossip 8; protocol ${protocol}; nodes 6`));
+  return boxesOf(app);
+}
+
+test('every action that a link can leave out has a box', () => {
+  const restricted = Object.entries(app.gate.actions).filter(([name, { commands = name in CLUSTER }]) => commands);
+  const unboxed = restricted.filter(([name, { allowedAs = name }]) => !BOXES.flat().includes(allowedAs));
+  assert.deepEqual(unboxed, []);
+});
+
+test('each system has boxes for its own actions, with distinct labels', async () => {
+  for (const { name } of app.catalog.protocols.filter((one) => !['program', 'recorded'].includes(one.name))) {
+    const boxes = await boxesFor(name);
+    assert.equal(new Set(boxes.map(({ label }) => label)).size, boxes.length, name);
+    assert.ok(
+      boxes.every((box) => box.label !== box.name),
+      name,
+    );
+  }
+  const labels = (await boxesFor('riak')).map(({ label }) => label);
+  assert.deepEqual(labels.slice(0, 2), ['Write a value', 'Read']);
+  assert.ok(!labels.includes('Anti-entropy'));
+  assert.ok((await boxesFor('consul')).some(({ label }) => label === 'Look up'));
+});
+
+test('unticking Partition removes only the ways to cut links, and Inject alone leaves nothing else', async () => {
+  const offered = (await boxesFor('riak')).map(({ name }) => name);
+  const allowed = allowedActions(offered, ['partition']);
+  const removed = BOXES.flat().filter((name) => !allowed.includes(name));
+  assert.deepEqual(removed, ['partition', 'oneWay', 'blockUdp']);
+  const others = offered.filter((name) => name !== 'inject');
+  assert.deepEqual(allowedActions(offered, others), ['inject', 'remove']);
+  assert.equal(allowedActions(offered, []), null);
+});

@@ -1,0 +1,43 @@
+/** Keeps the player and Share on the stored copy of a lesson, which may have been edited since it was opened. */
+import { Refusal } from '../engine/client.js';
+import { refreshed } from './custom/store.js';
+import { hasMarkdown, nameOf } from './plans/plan.js';
+import { sharedStep } from './position.js';
+
+/** @import { Lessons } from './lessons.js' */
+
+/**
+ * Returns the latest text of each lesson that has been edited.
+ * @param {import('./plans/plan.js').Plan} plan
+ */
+function editedIn(plan) {
+  const opened = plan.lessons.filter(hasMarkdown);
+  const latest = refreshed(plan).lessons.filter(hasMarkdown);
+  return latest.filter(({ markdown }, index) => markdown !== opened[index].markdown);
+}
+
+/**
+ * Shows the same step again if its lesson has been edited. Rejects if the lesson now has a mistake.
+ * @param {Lessons} lessons
+ */
+export async function followEdits(lessons) {
+  const { track } = lessons;
+  const { plan, index } = lessons.position;
+  const isEdited = editedIn({ ...plan, lessons: [plan.lessons[index]] }).length > 0;
+  if (isEdited && track && !track.strayed && !track.moving) await lessons.openPlan(plan, index, track.place);
+}
+
+/**
+ * Describes the step on screen for the Share dialog. Refuses if an edit has left a mistake.
+ * @param {Lessons} lessons
+ * @param {import('./track.js').Track} track
+ */
+export async function sharedWithEdits(lessons, track) {
+  const { position } = lessons;
+  for (const item of editedIn(position.plan)) {
+    await lessons.rehearsed(item).catch(({ message }) => {
+      throw new Refusal({ field: '', message: `${nameOf(item)}: ${message}` });
+    });
+  }
+  return sharedStep({ ...position, plan: refreshed(position.plan) }, track);
+}

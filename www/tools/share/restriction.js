@@ -1,0 +1,53 @@
+/** The boxes of Restrict controls, and the actions that each one leaves in a link's `?only=`. */
+import { named } from '../../actions/buttons.js';
+import { words } from '../../words/words.js';
+
+/** @import { App } from '../../app.js' */
+
+/**
+ * Each box is named after its first action. Every action that a link can leave out must be in one.
+ * @type {readonly (readonly string[])[]}
+ */
+export const BOXES = [
+  ['put'],
+  ['get'],
+  ['inject', 'remove'],
+  ['own'],
+  ['kill', 'killTenth'],
+  ['restart', 'wipe'],
+  ['antiEntropy'],
+  ['partition', 'oneWay', 'blockUdp'],
+  ['rollingRestart'],
+  ['pauseNode', 'resumeNode'],
+  ['addNode', 'join', 'leave'],
+  ['drop'],
+  ['deed', 'own2', 'own3', 'own4'],
+  ['showRule'],
+  ['whatIf', 'findFailure'],
+  ['title', 'toggleLink'],
+];
+
+/**
+ * Returns the boxes of the system on screen.
+ * @param {App} app
+ */
+export function boxesOf(app) {
+  return BOXES.flatMap(([name]) => {
+    const action = app.gate.actions[name];
+    // Consul's own command has the button Look up.
+    const shown = name === 'own' && app.gate.usualPlaceOf('lookUp') ? 'lookUp' : name;
+    const isAbsent = !action || (shown === name && typeof action.place === 'function' && !action.place(app));
+    if (isAbsent) return [];
+    return { name, label: /** @type {Record<string, string>} */ (words.share.boxes)[name] ?? named(app, shown)[0] };
+  });
+}
+
+/**
+ * Returns the actions that a link allows, or null for all. Those of other systems stay if the title's menu does.
+ * @param {string[]} offered The names of the boxes.
+ * @param {readonly string[]} unticked
+ */
+export function allowedActions(offered, unticked) {
+  if (unticked.length === 0) return null;
+  return BOXES.filter(([name]) => !unticked.includes(offered.includes(name) ? name : 'title')).flat();
+}
