@@ -38,7 +38,7 @@ export class SelfStudy {
   }
 
   get offersChallenge() {
-    return Boolean(this.#lessons.track?.lesson.challenge) && this.isOn && 'program' in this.#app.gate.actions;
+    return Boolean(this.#lessons.track?.lesson.challenge) && this.isOn && this.#app.gate.offers('program');
   }
 
   openChallenge() {

@@ -13,6 +13,8 @@ const NAME = 'run';
 export const LONGEST_LINK = 8_000;
 /** A link unpacks to no more than this: a few bytes could else become gigabytes. */
 export const LONGEST_LINKED = 1 << 17;
+/** The same for version 2, whose lessons are JSON that packs very well. */
+const LONGEST_LINKED_JSON = 1 << 24;
 /** A saved page may hold a longer run, as long as it unpacks to no more than this many times its size. */
 const MAX_EXPANSION = 100;
 /** A saved page opens its run through the address, which browsers limit. */
@@ -57,7 +59,7 @@ export async function unpack(hash, name = NAME, newest = VERSION) {
   }
   if (Number(version) < VERSION) throw new Error(words.link.noSuch(Number(version)));
   const bytes = fromBase64url(body);
-  const limit = Math.max(LONGEST_LINKED, MAX_EXPANSION * bytes.length);
+  const limit = Math.max(Number(version) > 1 ? LONGEST_LINKED_JSON : LONGEST_LINKED, MAX_EXPANSION * bytes.length);
   try {
     const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
     return new TextDecoder('utf-8', { fatal: true }).decode(await collect(stream, limit));

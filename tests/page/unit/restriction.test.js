@@ -42,3 +42,9 @@ test('unticking Partition removes only the ways to cut links, and Inject alone l
   assert.deepEqual(allowedActions(offered, others), ['inject', 'remove']);
   assert.equal(allowedActions(offered, []), null);
 });
+
+test('a lesson gets the boxes of every system, whichever is on screen', async () => {
+  await boxesFor('rumor');
+  const offered = boxesOf(app, true).map(({ name }) => name);
+  assert.ok(['put', 'get'].every((name) => allowedActions(offered, ['title']).includes(name)));
+});

@@ -93,13 +93,23 @@ test('a name that is private in one syntax is private in all', async () => {
     `[${name}]\nSecret\n[/${name}]`,
     `\\begin{${name}}\nSecret\n\\end{${name}}`,
     `\`\`\`${name}\nSecret\n\`\`\``,
-    `> [!${name}]\n> Secret`,
+    `> [!${name.toUpperCase()}]\n> Secret`,
+    `!!! ${name}\n    Secret`,
+    `\`\`\`ad-${name}\nSecret\n\`\`\``,
+    `::: {class="${name}"}\nSecret\n:::`,
+    `::: {.${name.toUpperCase()}}\nSecret\n:::`,
+    `<div className="${name}">\nSecret\n</div>`,
+    `.${name}[a[0] is Secret]`,
+    `[${name}]\n[toggle]a[/toggle] Secret\n[/${name}]`,
+    `\\begin{${name}}\n\\iffalse a \\fi\nSecret\n\\end{${name}}`,
   ];
   for (const hidden of ['solution', 'instructor', 'spoiler', 'notes', 'hidden', 'details'].flatMap(syntaxes)) {
     const track = await load(`---\nquotes: show\n---\n# Title\n\n## One\n\n- Before\n\n${hidden}\n\n- After\n`);
     assert.deepEqual(projected(track), ['One | • Before | • After'], hidden);
     assert.match(track.step.note, /Secret/, hidden);
   }
+  const deck = '# Title\n\n---\n\n## One\n\n---\n\n<!-- _class: lead solution -->\n## Secret\n';
+  assert.deepEqual(projected(await load(deck)), ['One']);
   // `pandoc -t native` reads this file's `<div>` and its fenced block as the same `Div`.
   assert.doesNotMatch(projected(await load(read('cases/solution-div-projected.md'))).join(), /Six|Eight/);
 });
@@ -116,6 +126,12 @@ test('a stored students’ link plays its deck', async () => {
   const [copy] = (await unpackPlan(read('students-link.txt').trim())).plan.lessons;
   const own = await load(read('decks/reveal.md'), { lenient: true });
   assert.deepEqual(projected(await load(copy, { lenient: true })), projected(own));
+});
+
+test('a deck that packs very well still opens from its link', async () => {
+  const table = ['| a ', '| - ', ...Array(16).fill('| **0** ')].map((cell) => `${cell.repeat(16)}|`).join('\n');
+  const { track } = await asStudent(`# Title\n\n${`## Table\n\n${table}\n\n`.repeat(20)}`);
+  assert.ok(track.lesson.steps.length >= 20);
 });
 
 test('a short lesson still fits a QR code', async () => {

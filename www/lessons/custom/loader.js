@@ -33,7 +33,12 @@ export class Loader {
     signal?.addEventListener('abort', () => loading.abort(signal.reason));
     return this.#app.pool.run((worker) => {
       const timer = setTimeout(() => loading.abort(new Error(words.lessonErrors.timeout)), TIMEOUT_MS);
-      return loadLesson(source, worker, { lenient: !forAuthor, hasImage }).finally(() => clearTimeout(timer));
+      return loadLesson(source, worker, { lenient: !forAuthor, hasImage })
+        .catch((error) => {
+          // A students' copy comes from a link, which can have any shape.
+          throw typeof source !== 'string' && error instanceof TypeError ? new Error(words.link.changed) : error;
+        })
+        .finally(() => clearTimeout(timer));
     }, loading.signal);
   }
 }

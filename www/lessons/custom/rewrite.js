@@ -11,6 +11,7 @@ const { FRAGMENT, HEADING, HIDDEN_ATTRIBUTE, INCREMENTAL, MAX_MARKUP_LENGTH, NOT
 const MAX_OPTION_LINES = 5;
 const MAX_ATTRIBUTE_LINES = 10;
 const MKDOCS_FOLD = /^(\s*)\?{3}(\+?) +(?=[a-z"])([\w-]*)(?: [a-z]+)*(?: *"(.*)")?\s*$/i;
+const PRIVATE_ADMONITION = new RegExp(`^\\s*!!! +(${syntax.PRIVATE_NAMES})(?![\\w-])`, 'i');
 const LIST_MARKER = /^\s*(?:[-*+]|\d+[.)])\s+/;
 const BLOCK_IN_ITEM = new RegExp(LIST_MARKER.source + /(?=:{3,}\s*[^\s:]|(?:`{3,}|~{3,})(?!.*(?:`|~~|gossip)))/.source);
 /** The attributes that reveal.js and kramdown give to the text before them. */
@@ -117,6 +118,7 @@ export function rewritten(text, cursor) {
   const warnings = words.lessonWarnings;
   if (SLOT.test(text)) return '::slot::';
   if (/^\s*:{3,}\s*[^\s:]/.test(text)) return container(text, cursor);
+  if (PRIVATE_ADMONITION.test(text)) return rewritten(text.replace('!!!', '???'), cursor);
   if (MKDOCS_FOLD.test(text)) return mkdocsFold(text, cursor);
   if (BEAMER_TITLE.test(text)) return text.replace(BEAMER_TITLE, (_, title) => admonition(title));
   if (UNSUPPORTED.test(text)) {

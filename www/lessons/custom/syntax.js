@@ -34,14 +34,17 @@ export const UNDERLINE = /(?<![\w^])\^\^(?=[^\s^])([^^]+)(?<=\S)\^\^/g;
 export const CARET_NOTE = /^\s*\^(?!\[[^\]]*\](?!\())/;
 /** Text with one of these names is a note, whether it is a container, a class, a shortcode or an element. */
 export const PRIVATE_NAMES =
-  '(?:speaker-)?notes|hidden|d-none|spoiler|details|dropdown|toggle|collapse|collapsible|expand|solution|instructor';
+  'notes|speaker-notes|hidden|d-none|spoiler|details|dropdown|toggle|collapse|collapsible|expand|solution|instructor';
 /** Bootstrap's `collapse show` starts open. */
-const PRIVATE_CLASS = new RegExp(`\\sclass=(?:["'](?:[^"'>]*\\s)?)?(?!collapse show)(?:${PRIVATE_NAMES})(?![\\w-])`);
+const PRIVATE_CLASS = new RegExp(
+  `[\\s{]class(?:Name)?=(?:["'](?:[^"'>]*\\s)?)?(?!collapse show)(?:${PRIVATE_NAMES})(?![\\w-])`,
+);
 /** An attribute that hides its element, or makes it a note. */
 const PRIVATE_ATTRIBUTE = `${PRIVATE_CLASS.source}|${/\shidden(?=[\s>=]|$)|display:\s*none/.source}`;
 /** A class, a style or a Vue directive with the same effect. */
 export const HIDDEN_ATTRIBUTE = new RegExp(
   `${PRIVATE_CLASS.source}|${/(display:\s*none|visibility:\s*hidden)|\s(v-(if|show)="false"|context="presenter")/.source}`,
+  'i',
 );
 /** Pandoc and HTML. These notes have an end mark. */
 export const NOTE_BLOCK = new RegExp(
@@ -71,7 +74,9 @@ export const PROPERTY = new RegExp(`^(?!${SENTENCE})_?(${PROPERTIES}):`);
 export const DIRECTIVE = new RegExp(
   `^(_?(${PROPERTIES})\\s*:|\\.?(slide|element)(:|\\s+[\\w-]+=)|(fit|pause|stop|skip_slide)$|markdownlint|prettier-)`,
 );
-export const HIDDEN = /^\s*(exclude|hide|disabled):\s*true|[{\s](data-)?visibility=["']?hidden|^skip_slide$/;
+export const HIDDEN = new RegExp(
+  `${/^\s*(exclude|hide|disabled):\s*true|[{\s](data-)?visibility=["']?hidden|^skip_slide$/.source}|^_?class:(.*[\\s,])?(${PRIVATE_NAMES})(?![\\w-])`,
+);
 /** Text that a slide tool puts on the title slide or on every slide. */
 export const METADATA = /^\s*_?(subtitle|authors?|header|footer)\s*[:=](?!\s*(""|''|false)\s*$)/;
 
@@ -107,6 +112,22 @@ export const FRAGMENT =
 export const INCREMENTAL = /^\s*:{3,}.*(?<!non)incremental|[<\s]v-?clicks\b|\[\.build-lists: *(true|all)/i;
 
 /**
+ * Returns LaTeX's environment and BBCode's tag with a name. Each name is a form of its own, so that only its own end
+ * mark ends it.
+ * @param {string} name
+ */
+function foldNamed(name) {
+  // In a sentence, “[details]” is more often a link.
+  const condition = name === 'details' ? '(?==|\\]\\s*$)' : '';
+  return /** @type {const} */ ({
+    kind: 'comment',
+    start: new RegExp(`\\\\begin\\{${name}\\}|\\[${name}${condition}(?:=[^[\\]]*)?\\](?![(:])`),
+    end: new RegExp(`\\\\end\\{${name}\\}|\\[/${name}\\]`, 'i'),
+    isFold: true,
+  });
+}
+
+/**
  * Markup that runs from a start mark to an end mark, over any number of lines. A `comment` becomes a note, `style` is
  * dropped, and `media` is skipped with a warning. A `start` that begins with `^` must be first on its line. A fold
  * is text that its author hid without calling it a note.
@@ -122,20 +143,16 @@ export const ENCLOSED = [
   { kind: 'comment', start: /\{\/\*/, end: /\*\/\}/ },
   { kind: 'comment', start: /\\note\{/, end: /\}\s*$/ },
   { kind: 'comment', start: new RegExp(`^\\s*\\.(?:${PRIVATE_NAMES})\\[\\s*$`), end: /^\s*\]\s*$/, isFold: true },
-  { kind: 'comment', start: new RegExp(`(?<![\\w.)\\]])\\.(?:${PRIVATE_NAMES})\\[`), end: /\](?![([])/, isFold: true },
+  {
+    kind: 'comment',
+    start: new RegExp(`(?<![\\w.)\\]])\\.(?:${PRIVATE_NAMES})\\[`),
+    end: /(?<!\[[^[\]]{0,200})\](?![([])/,
+    isFold: true,
+  },
   { kind: 'comment', start: /\{>>/, end: /<<\}/, isFold: true },
-  {
-    kind: 'comment',
-    start: new RegExp(`\\\\begin\\{(?:comment|${PRIVATE_NAMES})\\}|\\\\iffalse\\b`),
-    end: new RegExp(`\\\\end\\{(?:comment|${PRIVATE_NAMES})\\}|\\\\fi\\b`),
-    isFold: true,
-  },
-  {
-    kind: 'comment',
-    start: new RegExp(`\\[(?:SPOILER|details(?==|\\]\\s*$)|(?!details)(?:${PRIVATE_NAMES}))(?:=[^[\\]]*)?\\](?![(:])`),
-    end: new RegExp(`\\[/(${PRIVATE_NAMES})\\]`, 'i'),
-    isFold: true,
-  },
+  { kind: 'comment', start: /\\begin\{comment\}|\\iffalse\b/, end: /\\end\{comment\}|\\fi\b/, isFold: true },
+  { kind: 'comment', start: /\[SPOILER(?:=[^[\]]*)?\](?![(:])/, end: /\[\/spoiler\]/i, isFold: true },
+  ...PRIVATE_NAMES.split('|').map(foldNamed),
   { kind: 'comment', start: new RegExp(`^/{3,} (?:${PRIVATE_NAMES})\\b`), end: /^\/{3,}\s*$/, isFold: true },
   {
     kind: 'comment',

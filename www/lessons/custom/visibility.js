@@ -4,7 +4,7 @@ import { DIAGRAM, HIDDEN_ATTRIBUTE, PRIVATE_NAMES } from './syntax.js';
 /** The names under which Quarto's conditions know a slide deck. */
 const SLIDE_FORMAT = /^(revealjs|html(:js)?|slides?)$/;
 const CONTAINER = new RegExp(`^\\s*\\{?(${PRIVATE_NAMES})(?![\\w-])`, 'i');
-const PRIVATE_CLASS = new RegExp(`[{:\\s]\\.(${PRIVATE_NAMES})(?![\\w-])`);
+const PRIVATE_CLASS = new RegExp(`[{:\\s]\\.(${PRIVATE_NAMES})(?![\\w-])`, 'i');
 const PRIVATE_TAG = new RegExp(`^<(${PRIVATE_NAMES})[\\s>]`, 'i');
 const FOLDING_ATTRIBUTE = new RegExp(`\\bcollapse\\s*=\\s*["']?true|^\\s*:class:.*\\b(${PRIVATE_NAMES})`, 'im');
 /** An attribute with its value, or a quoted argument. */
@@ -33,7 +33,9 @@ function meetsConditions(attributes) {
 export function hidesContent(attributes) {
   if (/\bcontent-visible\b/.test(attributes)) return meetsConditions(attributes) !== true;
   if (/\bcontent-hidden\b/.test(attributes)) return meetsConditions(attributes) !== false;
-  return (PRIVATE_CLASS.test(attributes) && !startsOpen(attributes)) || HIDDEN_ATTRIBUTE.test(attributes);
+  // A fold can start open, but a note cannot.
+  const isOpenFold = startsOpen(attributes) && !/\.(hidden|(speaker-)?notes)\b/.test(attributes);
+  return (PRIVATE_CLASS.test(attributes) && !isOpenFold) || HIDDEN_ATTRIBUTE.test(attributes);
 }
 
 /**
@@ -47,12 +49,13 @@ export function startsOpen(attributes) {
 }
 
 /**
- * Returns whether a fenced block is a spoiler, or one of Obsidian's admonitions that starts collapsed.
+ * Returns whether a fenced block has a private name, or is one of Obsidian's admonitions that starts collapsed.
  * @param {string} info What follows the fence.
  * @param {string[]} lines
  */
 function isFoldedFence(info, lines) {
-  if (!/^ad-/i.test(info)) return CONTAINER.test(info);
+  if (CONTAINER.test(info.replace(/^ad-/i, ''))) return true;
+  if (!/^ad-/i.test(info)) return false;
   const end = lines.findIndex((text) => !/^\s*(\w+:|$)/.test(text));
   return lines.slice(0, end < 0 ? undefined : end).some((text) => /^\s*collapse:(?!\s*(open|none|false))/i.test(text));
 }

@@ -30,7 +30,7 @@ export default (app) => {
           return desk.isOpen ? desk.close() : desk.open();
         },
       },
-      openChallenge: { needs: 'turn', act: async (_, name) => (await editor.load()).openNamed(name) },
+      openChallenge: { needs: 'turn', chooses: 'protocol', act: async (_, name) => (await editor.load()).openNamed(name) },
       stepProgram: { act: (_, move) => editor.value?.stepper.move(move) },
       editProgram: { needs: 'turn', chooses: 'protocol', act: async (_, source) => (await editor.load()).openExample(source) },
     },

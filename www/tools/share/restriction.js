@@ -28,17 +28,20 @@ export const BOXES = [
 ];
 
 /**
- * Returns the boxes of the system on screen.
+ * Returns the boxes of the system on screen, or those of all systems.
  * @param {App} app
+ * @param {boolean} [isForLessons] Lessons can lead to any system.
  */
-export function boxesOf(app) {
+export function boxesOf(app, isForLessons = false) {
+  /** @type {Record<string, string>} */
+  const labels = { ...words.share.boxes, ...(isForLessons && words.share.ownBoxes) };
   return BOXES.flatMap(([name]) => {
     const action = app.gate.actions[name];
     // Consul's own command has the button Look up.
     const shown = name === 'own' && app.gate.usualPlaceOf('lookUp') ? 'lookUp' : name;
-    const isAbsent = !action || (shown === name && typeof action.place === 'function' && !action.place(app));
-    if (isAbsent) return [];
-    return { name, label: /** @type {Record<string, string>} */ (words.share.boxes)[name] ?? named(app, shown)[0] };
+    if (!action) return [];
+    const isAbsent = shown === name && typeof action.place === 'function' && !action.place(app);
+    return isAbsent && !isForLessons ? [] : { name, label: labels[name] ?? named(app, shown)[0] };
   });
 }
 

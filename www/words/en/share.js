@@ -55,6 +55,7 @@ export default {
     },
     buttons: 'Buttons',
     boxes: { pauseNode: 'Pause and resume', addNode: 'Join and leave', drop: 'Drop a message', deed: 'Other commands' },
+    ownBoxes: { put: 'Write', get: 'Read', own: 'Look up and the like' },
     locked: (/** @type {number} */ locked) => `Lock settings${locked ? ` (${locked})` : ''}`,
     everySetting: 'All settings',
     frame: 'Embed code',
