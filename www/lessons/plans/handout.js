@@ -17,7 +17,7 @@ button { float: right; padding: 0.5em 1.5em; font: inherit; }
 h1 { margin: 0.5em 0; font-size: 17pt; }
 h2 { margin: 0.6em 0 0.3em; font-size: 13pt; break-after: avoid; }
 small { font-weight: 400; }
-p { margin: 0.3em 0; overflow-wrap: anywhere; }
+p { margin: 0.3em 0; overflow-wrap: anywhere; white-space: pre-line; }
 article { margin-top: 1em; border-top: 1.5pt solid; }
 .worksheet article + article, section, .slide > * { break-inside: avoid; }
 .key article + article { break-before: page; }
@@ -107,7 +107,7 @@ function slideAt({ track }, place, next = -1) {
 function stepsAt(chapter, places) {
   const captions = places.map((place) => captionsAt(chapter, place));
   return places.map((place, index) => {
-    const text = captions[index].filter((caption) => !captions[index - 1]?.includes(caption)).join(' ');
+    const text = captions[index].filter((caption) => !captions[index - 1]?.includes(caption)).join('\n');
     return [text ? html`<p dir="auto">${text}</p>` : nothing, slideAt(chapter, place, places[index + 1])];
   });
 }
@@ -159,7 +159,7 @@ function answerKey(chapter) {
     (
       { reveals, asks, note = '' },
       place,
-    ) => html`<li><p>${captionsAt(chapter, place).join(' ')}</p>${slideAt(chapter, place, place + 1)}
+    ) => html`<li><p>${captionsAt(chapter, place).join('\n')}</p>${slideAt(chapter, place, place + 1)}
       ${questionAt(chapter, place, true)}
       ${reveals ? labeled(words.speaker.answer, track.words(result) || track.option(track.questionAt(place).answer)) : nothing}
       ${reveals ? track.words(so) : nothing}${asks ? nothing : labeled(words.speaker.notes, track.words(note))}

@@ -74,7 +74,7 @@ export default {
     gestures: { click: ['Click', 'Tap'], openCard: ['Right-click', 'Press and hold'] },
     tryNext: (/** @type {string} */ next) => `Your turn: ${next}`,
     done: (/** @type {string} */ task) => `✓ Done: ${task}`,
-    reached: 'Goal reached.',
+    reached: '✓ Goal reached.',
     round: (/** @type {number} */ round) => `Round ${count(round)}`,
     between: (/** @type {number} */ from, /** @type {number} */ to) =>
       from === to ? `${decimal(to, 1, 0)} rounds` : `${decimal(from, 1, 0)} to ${decimal(to, 1, 0)} rounds`,
