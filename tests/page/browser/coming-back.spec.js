@@ -64,6 +64,7 @@ test('a student continues on the next visit, has the wrong prediction explained,
     await expect(entry.locator('dl')).toContainText(text);
   await expectAccessible(page);
   await page.keyboard.press('Escape');
+  page.once('dialog', (dialog) => dialog.accept());
   await press(page, words.course.forget);
   await expect(page.getByRole('button', { name: words.review.title })).toHaveCount(0);
   const stored = await page.evaluate(() => Object.entries(localStorage));

@@ -15,7 +15,9 @@ const faults = () => {
     const { left, top, right, bottom } = element.getBoundingClientRect();
     return element.checkVisibility() && right > left && bottom > top ? [{ name, left, top, right, bottom }] : [];
   };
-  const boxes = ['sentence', 'stage', 'side', 'foot', 'deck', 'what-if', 'what-if-panel'].flatMap(seen);
+  // What if's controls join the page when they first open.
+  const controls = document.getElementById('what-if') ? ['what-if'] : [];
+  const boxes = ['sentence', 'stage', 'side', 'foot', 'deck', ...controls, 'what-if-panel'].flatMap(seen);
   const found = [];
   for (const a of boxes) {
     if (a.left < -1 || a.top < -1 || a.right > innerWidth + 1 || a.bottom > innerHeight + 1) found.push(`${a.name} leaves the window`);

@@ -20,6 +20,7 @@ async function lecture(scenario, commands, mode = '') {
   const modes = { has: (...names) => names.includes(mode) };
   Object.assign(page.session, { modes, activity: { name: 'free' }, setPlaying, pause: () => setPlaying(false) });
   page.session.play = () => setPlaying(true);
+  page.session.pauseFor = (move) => move();
   page.session.exercise = new Exercise(page.session);
   Object.assign(page, { gate, column, say() {}, refresh() {}, region: () => ({ append() {} }) });
   page.press = async (...action) => {
