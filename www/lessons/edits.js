@@ -28,16 +28,25 @@ export async function followEdits(lessons) {
 }
 
 /**
+ * Plays lessons off screen, and rejects with the name and the mistakes of the first one that fails.
+ * @param {Lessons} lessons
+ * @param {import('./plans/plan.js').PlanItem[]} items
+ */
+export async function checkLessons(lessons, items) {
+  for (const item of items) {
+    await lessons.rehearsed(item).catch(({ message }) => {
+      throw new Refusal({ field: '', message: `${nameOf(item)}: ${message}` });
+    });
+  }
+}
+
+/**
  * Describes the step on screen for the Share dialog. Refuses if an edit has left a mistake.
  * @param {Lessons} lessons
  * @param {import('./track.js').Track} track
  */
 export async function sharedWithEdits(lessons, track) {
   const { position } = lessons;
-  for (const item of editedIn(position.plan)) {
-    await lessons.rehearsed(item).catch(({ message }) => {
-      throw new Refusal({ field: '', message: `${nameOf(item)}: ${message}` });
-    });
-  }
+  await checkLessons(lessons, editedIn(position.plan));
   return sharedStep({ ...position, plan: refreshed(position.plan) }, track);
 }

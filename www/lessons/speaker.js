@@ -3,7 +3,7 @@ import { byId } from '../ui/dom.js';
 import { words } from '../words/words.js';
 import { warningMessages } from './custom/warning-order.js';
 import { advance } from './keys.js';
-import { builtIn, nameOf } from './plans/plan.js';
+import { nameOf } from './plans/plan.js';
 import { isFromSpeakerWindow } from './speaker-opener.js';
 import { wordsOf } from './takes.js';
 
@@ -121,8 +121,7 @@ export class Speaker {
   get #ending() {
     const following = this.#lessons.neighbor(1);
     const item = following?.plan.lessons[following.index];
-    if (!item) return words.speaker.end;
-    return words.speaker.nextLesson(typeof item === 'string' ? wordsOf(builtIn(item)).name : nameOf(item));
+    return item ? words.speaker.nextLesson(nameOf(item)) : words.speaker.end;
   }
 
   /**

@@ -304,8 +304,7 @@ export class Track {
   async vary(index, rehearse) {
     const { lesson } = this;
     if (!lesson.slider || !this.over) return;
-    const position = { setup: this.#scripts.main.setup, takes: this.#takes, index };
-    const variation = await runVariation({ ...lesson, slider: lesson.slider }, position, rehearse);
+    const variation = await this.#runVariation(lesson.slider, index, rehearse);
     if (!this.over) return;
     const { commands, at } = variation.takes[this.cast][this.step.name];
     this.isVarying = true;
@@ -323,8 +322,12 @@ export class Track {
    */
   async typicalAt(slider, index, rehearse) {
     if (index === this.variation?.index) return this.variation.typical;
-    const position = { setup: this.#scripts.main.setup, takes: this.#takes, index };
-    return (await runVariation({ ...this.lesson, slider }, position, rehearse)).typical;
+    return (await this.#runVariation(slider, index, rehearse)).typical;
+  }
+
+  /** @param {import('./types.js').Slider} slider @param {number} index @param {import('./variation.js').Rehearse} rehearse */
+  #runVariation(slider, index, rehearse) {
+    return runVariation({ ...this.lesson, slider }, { setup: this.#scripts.main.setup, takes: this.#takes, index }, rehearse);
   }
 
   get isPaused() {

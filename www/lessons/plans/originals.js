@@ -28,4 +28,4 @@ export function keepOriginal(hash, plan) {
 }
 
 /** @param {string} hash */
-export const originalOf = (hash) => originals.find(([link]) => link === linkIn(hash))?.[1];
+export const originalOf = (hash) => new Map(originals).get(linkIn(hash));

@@ -5,6 +5,7 @@ import { words } from '../../words/words.js';
 import { COURSE } from '../course.js';
 import { minutesOf } from '../custom/outline.js';
 import { myPlans, namedLessons, refreshed } from '../custom/store.js';
+import { checkLessons } from '../edits.js';
 import { way } from '../strip.js';
 import { wordsOf } from '../takes.js';
 import { openHandout } from './handout.js';
@@ -167,11 +168,8 @@ export class Planner {
     const plan = this.#plan;
     this.#error = '';
     try {
-      for (const item of plan.lessons.filter((one) => typeof one !== 'string')) {
-        await this.#lessons.rehearsed(item).catch((cause) => {
-          throw new Error(`${nameOf(item)}: ${cause.message}`, { cause });
-        });
-      }
+      const ownLessons = plan.lessons.filter((item) => typeof item !== 'string');
+      await checkLessons(this.#lessons, ownLessons);
       await action(plan);
     } catch (error) {
       this.#error = /** @type {Error} */ (error).message;
