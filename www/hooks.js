@@ -19,7 +19,7 @@
  * @property {() => number | undefined} [tempo]  A factor on the run's speed. The first part that gives one decides.
  * @property {() => Record<string, unknown>} [remember]  The part's state as JSON, under its name, to save with the run.
  * @property {(state: Record<string, any>) => void} [recall]  Receives that state when the saved run is opened again.
- * @property {() => Record<string, unknown>} [rememberOpen]  Like `remember`, for what only a reload brings back.
+ * @property {() => Record<string, unknown>} [rememberOpen]  Like `remember`, for state that a reload restores but Back does not.
  * @property {(state: Record<string, any>, migrate: import('./session/reload.js').Migrate) => void} [reopen]  Receives
  *   that state after a reload. Any setup in it must pass through `migrate`.
  * @property {() => void} [restyle]  Another theme or text size.
@@ -37,7 +37,7 @@
  * @property {'run' | 'step' | 'lesson' | 'plan'} kind
  * @property {string} about
  * @property {string} hash  The link's fragment, without the #.
- * @property {string} [ownHash] The same with the speaker's notes, if it has lessons of the user's.
+ * @property {string} [ownHash] The fragment with the speaker's notes. Set only if the plan has a Markdown lesson.
  * @property {string} fileName
  * @property {string} [markdown]  The source of a user's lesson.
  */

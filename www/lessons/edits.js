@@ -1,4 +1,4 @@
-/** Keeps the player and Share on the stored copy of a lesson, which may have been edited since it was opened. */
+/** Makes the player and Share use a lesson's stored text, which may have been edited since the lesson was opened. */
 import { Refusal } from '../engine/client.js';
 import { refreshed } from './custom/store.js';
 import { hasMarkdown, nameOf } from './plans/plan.js';

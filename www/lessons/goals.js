@@ -4,7 +4,7 @@
 /** @import { Outcome, Slider } from './types.js' */
 
 /**
- * Returns the actions since a moment whose count of informed nodes has ended, in order.
+ * Returns how far the update spread after each action since `start`, in order. Pending results are left out.
  * @param {Frame} frame
  * @param {number} start In microseconds.
  * @returns {Outcome[]}
@@ -12,7 +12,7 @@
 export function outcomesSince({ story, now }, start) {
   return (story?.lines ?? []).flatMap(({ at, event, result }) => {
     const isCounted = event.type === 'action' && result?.type === 'count' && result.kind === 'update';
-    // A rewound run's story also has what is yet to come.
+    // After a rewind, the story still lists results from later in the run.
     return isCounted && at >= start && result.at <= now ? { ...result, action: event.action } : [];
   });
 }

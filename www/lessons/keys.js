@@ -8,7 +8,7 @@ import { words } from '../words/words.js';
 const LETTERS = 'abcde';
 
 /**
- * Goes on, but stops at a plan's end: a remote or the speaker's window could not work the menu that follows.
+ * Moves to the next step, but not past a plan's last one: that would open a menu that a remote cannot operate.
  * @param {App} app
  * @param {Lessons} lessons
  */
@@ -19,7 +19,7 @@ export function advance(app, lessons) {
 }
 
 /**
- * The remote's forward key confirms whatever its back key has selected.
+ * Handles the remote's forward key: goes back if “Previous” is selected, and otherwise advances.
  * @param {App} app
  * @param {Lessons} lessons
  */
@@ -44,7 +44,7 @@ export function backward(lessons) {
  */
 export function pressKey(app, lessons, { key, repeat, target }) {
   const { track } = lessons;
-  // In free play, the lesson is only on offer, beside another run.
+  // In free play, Page Down returns to the suspended lesson.
   if (track && key === 'PageDown' && app.session.isIn('free')) {
     lessons.next();
     return true;

@@ -72,7 +72,7 @@ export class Speaker {
   }
 
   /**
-   * Like a key, a button first brings back what the class cannot see.
+   * Handles Previous and Next. If the screen is blank or What if is open, the press only brings the lesson back.
    * @param {'back' | 'forward'} move
    */
   #move(move) {
@@ -117,7 +117,7 @@ export class Speaker {
     };
   }
 
-  /** What follows the lesson's last step. */
+  /** The text shown as “Next” on the lesson's last step. */
   get #ending() {
     const following = this.#lessons.neighbor(1);
     const item = following?.plan.lessons[following.index];

@@ -58,8 +58,8 @@ export class Teaching {
   }
 
   /**
-   * Plays a lesson file and adds it to the user's lessons. If one of them came from a file with the same name and title,
-   * only the user knows whether this is a new version or another deck.
+   * Plays a lesson file and adds it to the user's lessons. Asks before replacing a lesson with the same file name and
+   * title, because the file may be a different deck.
    * @param {string} source
    * @param {string} file The file's name.
    * @param {import('../session/file-opener.js').Companions} [companions]

@@ -13,7 +13,7 @@ const NAME = 'run';
 export const LONGEST_LINK = 8_000;
 /** A link unpacks to no more than this: a few bytes could else become gigabytes. */
 export const LONGEST_LINKED = 1 << 17;
-/** The same for version 2, whose lessons are JSON that packs very well. */
+/** The limit for version 2 links, whose JSON can compress by more than `MAX_EXPANSION`. */
 const LONGEST_LINKED_JSON = 1 << 24;
 /** A saved page may hold a longer run, as long as it unpacks to no more than this many times its size. */
 const MAX_EXPANSION = 100;

@@ -9,7 +9,7 @@ export default {
   id: 'kill-node-3',
   minutes: 3,
   nextControls: { actions: ['inject'] },
-  // Node 3 is down already, so one more crash leaves two nodes.
+  // `total` counts live nodes. Node 3 is already down, so a single further crash leaves two.
   nextGoal: (outcomes) =>
     outcomes.some(({ ending, yes, total }) => ending === 'stuck' && yes === 0 && total >= 2),
   terms: ['redundancy'],

@@ -24,7 +24,7 @@ const withoutComment = ({ text, line }) => ({ text: text.startsWith('|') ? text 
 export function studentsCopy(markdown) {
   const { sections } = sectionsOf(markdown, new Mistakes());
   const [head] = sections;
-  // Without a page of its own, the text under the title is only printed on handouts.
+  // Drop the text under the title unless a page projects it.
   const { pages, goal } = layOut(structuredClone(sections), new Mistakes());
   if (goal.length > 0 && pages[0]?.heading.line !== head.heading.line) head.items = [];
   return {
@@ -34,7 +34,7 @@ export function studentsCopy(markdown) {
 }
 
 /**
- * Returns new objects, because laying sections out changes them.
+ * Returns a deep copy, because `layOut` mutates its sections.
  * @param {StudentsCopy} copy
  * @returns {Section[]}
  */
@@ -50,7 +50,7 @@ export const isStudentsCopy = (item) =>
   );
 
 /**
- * A reviver for `JSON.parse`. Anyone can write a link, and these two fields become an address and element names.
+ * A `JSON.parse` reviver that sanitizes an untrusted link: `href` becomes a URL, and `styles` become tag names.
  * @param {string} key
  * @param {unknown} value
  */

@@ -112,8 +112,8 @@ export const FRAGMENT =
 export const INCREMENTAL = /^\s*:{3,}.*(?<!non)incremental|[<\s]v-?clicks\b|\[\.build-lists: *(true|all)/i;
 
 /**
- * Returns LaTeX's environment and BBCode's tag with a name. Each name is a form of its own, so that only its own end
- * mark ends it.
+ * Returns the patterns for `\begin{name}` and `[name]`. Each name has its own pair, so that one block's end mark cannot
+ * close another.
  * @param {string} name
  */
 function foldNamed(name) {

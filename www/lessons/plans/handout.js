@@ -76,7 +76,7 @@ function itemsOf(step) {
 }
 
 /**
- * Returns whether an item is another one, perhaps without some of its fragments.
+ * Returns whether `other` has all of `item`'s text. That is the case after a slide reveals another fragment.
  * @param {Item} item
  * @param {Item} [other]
  */
@@ -100,7 +100,7 @@ function slideAt({ track }, place, next = -1) {
 }
 
 /**
- * Returns some steps, with each caption once.
+ * Renders steps, and skips any caption that repeats the previous step's.
  * @param {Chapter} chapter
  * @param {number[]} places
  */

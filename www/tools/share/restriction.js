@@ -46,7 +46,8 @@ export function boxesOf(app, isForLessons = false) {
 }
 
 /**
- * Returns the actions that a link allows, or null for all. Those of other systems stay if the title's menu does.
+ * Returns the actions that a link allows, or null for all. Actions without a box belong to other systems, and are
+ * allowed only if the title menu, which switches systems, is.
  * @param {string[]} offered The names of the boxes.
  * @param {readonly string[]} unticked
  */

@@ -22,7 +22,7 @@ export default {
       further: 'More on Redis',
     },
     forget: 'Start over',
-    confirmForget: 'Forget your finished lessons, your predictions and where you left off?',
+    confirmForget: 'Clear your progress, including finished lessons and predictions?',
     unknown: (/** @type {string} */ id) => `There is no lesson “${id}”. Open Lessons for the full list.`,
   },
 

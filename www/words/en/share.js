@@ -55,7 +55,7 @@ export default {
     },
     buttons: 'Buttons',
     boxes: { pauseNode: 'Pause and resume', addNode: 'Join and leave', drop: 'Drop a message', deed: 'Other commands' },
-    ownBoxes: { put: 'Write', get: 'Read', own: 'Look up and the like' },
+    ownBoxes: { put: 'Write', get: 'Read', own: 'Main command' },
     locked: (/** @type {number} */ locked) => `Lock settings${locked ? ` (${locked})` : ''}`,
     everySetting: 'All settings',
     frame: 'Embed code',
