@@ -55,6 +55,8 @@ test('a size waits for Inject and shows the doubling, the next size recalls it, 
   await enterSetting(page, 'nodes', '4');
   await expect(page.getByText(words.whatIf.usesTimers)).toBeVisible();
   await press(page, words.actions.keepSetting[0]);
+  // The key would close What if while Keep is still waiting for the engine.
+  await expect(page.locator('#top > [data-action=undo]')).toHaveText('Undo: 4 nodes');
   await page.keyboard.press(',');
   const latency = await chooseSetting(page, 'latency');
   await expect(latency).toBeEnabled();
