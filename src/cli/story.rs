@@ -83,6 +83,7 @@ fn sentence(line: &StoryLine) -> String {
         StoryEvent::MarkedCritical { leader, nodes } => {
             format!("Leader {leader} marked {} critical in the catalog", named(nodes))
         }
+        StoryEvent::TombstonesExpired { nodes } => format!("Tombstones expired at {}", named(nodes)),
         StoryEvent::ValueReturned { value } => format!("“{value}” was deleted, but is back"),
         StoryEvent::Stopped { nodes, error } => {
             let error = error.as_ref().map(|error| format!(": {}", first_line(error)));
@@ -108,6 +109,9 @@ fn action_sentence(line: &StoryLine, action: &StoryAction) -> String {
         Some(StoryResult::Count(count)) => format!("{text}: {}", result(count)),
         Some(StoryResult::Requests { clients }) => {
             format!("{text}: {}", Vec::from_iter(clients.iter().map(verdict)).join("; "))
+        }
+        Some(StoryResult::Reply { node, text: reply, is_dead_end: true, .. }) => {
+            format!("{text}: failed, node {node} replied “{}”, which did not answer", first_line(reply))
         }
         Some(StoryResult::Reply { node, text: reply, is_refusal, is_redirected, .. }) => {
             let redirect = if *is_redirected { "after a redirect, " } else { "" };
@@ -154,6 +158,7 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
         _ => "",
     };
     let value = done.value.as_ref().map(|value| format!(" “{value}”")).unwrap_or_default();
+    let arguments = arguments(done);
     let link = done.link.map(|link| {
         let [from, to] = link.ends;
         if link.is_one_way { format!("the link from {from} to {to}") } else { format!("link {from}-{to}") }
@@ -164,11 +169,12 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
         (Some(Action::Partition), ..) if done.sides.len() == 2 => {
             format!("Split {} from {}", named(&done.sides[0]), named(&done.sides[1]))
         }
-        (Some(Action::Inject | Action::Write), ..) => format!("Wrote{value} at {nodes}"),
-        (Some(Action::Remove), ..) => format!("Removed{value} at {nodes}"),
-        (Some(Action::Read), ..) => format!("Read at {nodes}"),
+        (Some(Action::Inject | Action::Write), ..) => format!("Wrote{value}{arguments} at {nodes}"),
+        (Some(Action::Remove), ..) => format!("Removed{value}{arguments} at {nodes}"),
+        (Some(Action::Read), ..) => format!("Read{arguments} at {nodes}"),
         (Some(Action::Kill), ..) => format!("Killed {nodes}{role}"),
         (Some(Action::Pause), ..) => format!("Paused {nodes}{role}"),
+        (Some(Action::Restart), ..) if done.is_empty => format!("Restarted {nodes} empty"),
         (Some(Action::Restart), ..) => format!("Restarted {nodes}"),
         (Some(Action::Resume), ..) => format!("Resumed {nodes}"),
         (Some(Action::Isolate), ..) => format!("Isolated {nodes}"),
@@ -176,6 +182,7 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
         (Some(Action::Join), ..) if done.command.starts_with("joined ") => format!("Joined the cluster: {nodes}"),
         (Some(Action::Join), ..) => format!("Told {nodes} to join"),
         (Some(Action::Leave), ..) => format!("Told {nodes} to leave"),
+        (Some(Action::Rolling), ..) if done.is_empty => format!("Began a rolling restart of {nodes} with empty disks"),
         (Some(Action::Rolling), ..) => format!("Began a rolling restart of {nodes}"),
         (Some(Action::Failover), ..) if done.command.contains("takeover") => {
             format!("Told {nodes} to take over without a vote")
@@ -184,6 +191,15 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
         (Some(Action::Failover), ..) => format!("Told {nodes} to fail over"),
         _ => command.map(|command| describe_command(command, done, is_refused)).unwrap_or_default(),
     }
+}
+
+/// Formats the arguments of a protocol-specific command in parentheses, such as " (key party)". Leaves out the item
+/// that the action's `value` names.
+fn arguments(done: &StoryAction) -> String {
+    let Some(Command::Own { words, .. }) = done.decoded.as_deref() else { return String::new() };
+    let others = words.chunks(2).filter(|pair| pair[0] != "item" || done.value.is_none());
+    let text = Vec::from_iter(others.flatten().map(String::as_str)).join(" ");
+    if text.is_empty() { text } else { format!(" ({text})") }
 }
 
 /// Describes a command that matches no kind of [`Action`], or that did not have its usual effect.
@@ -199,7 +215,7 @@ fn describe_command(command: &Command, done: &StoryAction, is_refused: bool) -> 
     match command {
         Command::Own { name, .. } => {
             let place = if done.peers.count > 0 { format!(" at {peers}") } else { String::new() };
-            format!("Ordered “{}” for {nodes}{place}", done.label.as_ref().unwrap_or(name))
+            format!("Ordered “{}”{} for {nodes}{place}", done.label.as_ref().unwrap_or(name), arguments(done))
         }
         Command::Heal => "Healed the network".into(),
         Command::Partition { .. } if done.sides.is_empty() => "Put all nodes on one side of a partition".into(),

@@ -135,13 +135,15 @@ pub struct Placement {
 impl Placement {
     /// The number of nodes that follow the replicas on the ring and are kept for drawing.
     const SUCCESSORS: usize = 7;
+    /// At least this many members are kept, so that the stage can draw the whole ring of a cluster of this size.
+    pub(crate) const MIN_KEPT: usize = 12;
 
     /// Creates a placement from the ring's distinct members, clockwise from the key. The first `replicas` store the
     /// key.
     pub fn new(clockwise: impl Iterator<Item = NodeId>, replicas: u32) -> Self {
         // The ring iterator has no size hint. This capacity is enough for the usual replica counts.
         let mut nodes = Vec::with_capacity(2 * Self::SUCCESSORS);
-        nodes.extend(clockwise.take(replicas as usize + Self::SUCCESSORS));
+        nodes.extend(clockwise.take(Self::MIN_KEPT.max(replicas as usize + Self::SUCCESSORS)));
         let is_full = nodes.len() >= replicas as usize;
         Self { replicas: nodes.len().min(replicas as usize), is_full, clockwise: nodes, vnode_hosts: None }
     }
@@ -149,6 +151,11 @@ impl Placement {
     /// Returns the nodes that store the key.
     pub fn owners(&self) -> &[NodeId] {
         &self.clockwise[..self.replicas]
+    }
+
+    /// Returns the replicas and the few nodes that follow them.
+    pub(crate) fn nearest(&self) -> &[NodeId] {
+        &self.clockwise[..self.clockwise.len().min(self.replicas + Self::SUCCESSORS)]
     }
 }
 

@@ -1421,7 +1421,13 @@ export type MessageCard = {
   omitted: number, };
 
 /** How many messages were sent, and how many times a node gained the tracked update or belief. */
-export type MessageCount = { sent: number, news: number, };
+export type MessageCount = {
+  /** The messages that were sent until the latest of those gains. */
+  sent: number,
+  /** The number of gains. */
+  news: number,
+  /** The messages that were sent until the latest gain or, if that is later, until a node last stopped spreading. */
+  sent_until_stop: number, };
 
 /** One kind of message. */
 export type MessageKind = {
@@ -2039,6 +2045,8 @@ export type Questions = {
   lookup: Lookup | null,
   /** The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause. */
   rolling: RollingProgress | null,
+  /** The hash ring, in a store with at most 12 nodes. */
+  ring: StoreRing | null,
   /** The rule that explains the reaction to the latest action, or why nodes refuse clients. */
   rule: DecidingRule | null,
   /** Whether any action can set `rule` under the current settings. */
@@ -2484,6 +2492,19 @@ export type StoreCopy = {
 /** Items that a node keeps for a replica that it could not reach. */
 export type StoreHint = { owner: NodeId, values: Array<string>, };
 
+/** The hash ring of a small store. A member has many tokens, but is listed once. */
+export type StoreRing = {
+  /**
+   * The members, in the order in which a clockwise walk from the default key meets them. A new node is not listed
+   * until it has its tokens.
+   */
+  nodes: Array<NodeId>,
+  /**
+   * The current key's replicas, and then the nodes up to the last fallback that holds a hint for it. Empty if a walk
+   * from that key meets the members in another order than `nodes`, read as a circle.
+   */
+  walk: Array<NodeId>, };
+
 /** What a store holds under one key. */
 export type StoreView = {
   /** The key. */
@@ -2520,7 +2541,9 @@ export type Story = {
   /** The actions and consequences, in order of time. */
   lines: Array<StoryLine>,
   /** The time at which to stop waiting for pending results and late updates. `None` if nothing is pending. */
-  open_until: number | null, };
+  open_until: number | null,
+  /** When the next tombstones will expire. `None` if no live node has one, or if a node's clock is wrong. */
+  tombstones_expire_at: number | null, };
 
 /** An action in the story: one command, or several consecutive kills or restarts. */
 export type StoryAction = {
@@ -2548,6 +2571,8 @@ export type StoryAction = {
   peers: NodeSet,
   /** The nodes that the command names, but that do not exist because they could not be added. */
   missing: NodeSet,
+  /** For a restart or a rolling restart, whether the nodes lose their disks. */
+  is_empty: boolean,
   /** For a kill or a pause, the role that all affected nodes had just before. */
   role: NodeRole | null,
   /**
@@ -2638,7 +2663,7 @@ export type StoryCount = {
 export type StoryEnding = "answered" | "stuck" | "interrupted";
 
 /** The content of a [`StoryLine`]. Every variant but the first is a consequence. */
-export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, } | { "type": "join-stalled", node: NodeId, source: NodeId, } | { "type": "ring-blocked", member: NodeId, } | { "type": "joined", nodes: NodeSet, } | { "type": "value-returned", value: string, } | { "type": "marked-critical", leader: NodeId, nodes: NodeSet, };
+export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, } | { "type": "join-stalled", node: NodeId, source: NodeId, } | { "type": "ring-blocked", member: NodeId, } | { "type": "joined", nodes: NodeSet, } | { "type": "tombstones-expired", nodes: NodeSet, } | { "type": "value-returned", value: string, } | { "type": "marked-critical", leader: NodeId, nodes: NodeSet, };
 
 /** An action with its result, or a consequence. The order of lines does not imply that one caused the next. */
 export type StoryLine = {
@@ -2663,6 +2688,8 @@ export type StoryLine = {
 
 /** The result of an action. */
 export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, is_refusal: boolean, is_redirected: boolean,
+  /** Whether the reply redirects the client to a node that has not answered, with no answer on its way. */
+  is_dead_end: boolean,
   /** What the reply says, if the command is a service lookup. */
   lookup: LookupResult | null, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, } | { "type": "eviction", since: number, at: number, removed: number, added_back: number, total: number, is_running: boolean, };
 

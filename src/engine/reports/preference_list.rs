@@ -19,8 +19,8 @@ impl Reports<'_> {
         let Some(placement) = world.placement(world.first_running(), key) else { return Graph::default() };
         let holds_hint = |node: &NodeId| world.copies(*node, key).iter().any(|row| row.status == Status::Hint);
         let holders: Vec<_> = world.nodes().filter(holds_hint).take(MAX_HINT_HOLDERS).collect();
-        let distant = holders.iter().filter(|node| !placement.clockwise.contains(node));
-        let nodes: Vec<_> = placement.clockwise.iter().chain(distant).copied().collect();
+        let distant = holders.iter().filter(|node| !placement.nearest().contains(node));
+        let nodes: Vec<_> = placement.nearest().iter().chain(distant).copied().collect();
         let copies: Vec<_> = nodes.iter().flat_map(|node| world.copies(*node, key)).collect();
         let past = since.map(|since| self.rewind(since));
 

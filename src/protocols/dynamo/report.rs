@@ -87,8 +87,13 @@ impl Reporter<Self> for Dynamo {
         node.hints.owners(key)
     }
 
-    fn placement(&self, me: NodeId, _: &Node, commons: &Views<Standing>, key: &str) -> Option<Placement> {
-        let members = self.config.ring.from(place(key)).filter(|node| is_member(commons.get(me, *node)));
+    fn placement(&self, me: NodeId, node: &Node, commons: &Views<Standing>, key: &str) -> Option<Placement> {
+        // A node that is down has its view only on disk.
+        let lists = |other: &NodeId| match &node.saved {
+            Some(saved) => saved.get(other.index()).copied().is_some_and(is_member),
+            None => is_member(commons.get(me, *other)),
+        };
+        let members = self.config.ring.from(place(key)).filter(lists);
         Some(Placement::new(members, self.config.copies))
     }
 

@@ -147,7 +147,7 @@ impl Reporter<Self> for Redis {
         if self.accepts_clients(node) {
             return None;
         }
-        node.state.fault().filter(|fault| self.config.full_coverage || *fault != Unavailability::Uncovered)
+        node.state.fault()
     }
 
     /// Returns whether the cluster can serve clients. A failover needs the votes of a majority of all masters,

@@ -19,7 +19,7 @@ pub struct State {
     pub masters: u32,
     /// The number of masters with slots that are neither PFAIL nor FAIL.
     reachable: u32,
-    /// Whether each slot has a master that has not failed.
+    /// Whether each slot has a master that has not failed, or else `full-coverage` is off.
     covered: bool,
     /// When the process started. `minority` is when it last failed to reach a majority of masters.
     began: Millis,
@@ -43,11 +43,16 @@ impl State {
         }
         (!self.covered).then_some(Unavailability::Uncovered)
     }
+}
 
+impl Node {
     /// Returns the reason why the node rejects clients.
-    pub fn why(&self) -> String {
-        let Self { masters, reachable, .. } = *self;
-        match self.fault() {
+    pub(super) fn why_rejecting(&self) -> String {
+        let State { masters, reachable, .. } = self.state;
+        if self.slots.masters().is_empty() {
+            return "this node knows no master of any slot".into();
+        }
+        match self.state.fault() {
             Some(Unavailability::Minority) => {
                 format!("this node can reach only {reachable} of {masters} masters and needs a majority")
             }
@@ -67,13 +72,14 @@ impl Redis {
         let (flags, serving) = (flags(ctx), node.slots.masters());
         let masters = serving.count();
         let reachable = ((serving & flags.known) - flags.suspected - flags.failed).count();
-        let covered = !node.slots.serves(NodeId::NOBODY) && (serving & flags.failed).is_empty();
+        let has_gap = node.slots.serves(NodeId::NOBODY) || !(serving & flags.failed).is_empty();
+        let covered = !has_gap || !self.config.full_coverage;
         (node.state.masters, node.state.reachable, node.state.covered) = (masters, reachable, covered);
         let has_majority = reachable > masters / 2;
         if !has_majority {
             node.state.minority = now;
         }
-        let accepts = has_majority && (covered || !self.config.full_coverage);
+        let accepts = has_majority && covered;
         let delay = self.config.timeout.clamp(REJOIN_DELAY.0, REJOIN_DELAY.1);
         if accepts == node.state.accepts || accepts && is_master && now.saturating_sub(node.state.minority) < delay {
             return;

@@ -32,7 +32,7 @@ impl Node {
             // `saved` is set only while the process is down.
             _ if self.saved.is_some() => "process is down".into(),
             true => "accepted".into(),
-            false => format!("rejected: {}", self.state.why()),
+            false => format!("rejected: {}", self.why_rejecting()),
         };
         let bounds = self.slots.of(owner).flat_map(|(first, last)| [f64::from(first), f64::from(last)]);
         let accepts = self.state.accepts && self.saved.is_none();

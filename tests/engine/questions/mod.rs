@@ -10,6 +10,7 @@ mod overlap;
 mod own_steps;
 mod random;
 mod record;
+mod ring;
 mod staged_join;
 mod steps;
 

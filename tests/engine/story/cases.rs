@@ -170,7 +170,10 @@ fn a_redirected_read_ends_with_its_answer() {
     assert_eq!(lines[2], format!("Ordered “Get a key” for node 2: {answer}"));
 
     let lines = replay_until("3s", "protocol redis; nodes 6; at 1s kill 2; at 1.1s get 1");
-    assert_eq!(lines[1], "Ordered “Get a key” for node 1: node 1 replied “MOVED 8058 to node 2”");
+    assert_eq!(
+        lines[1],
+        "Ordered “Get a key” for node 1: failed, node 1 replied “MOVED 8058 to node 2”, which did not answer"
+    );
 }
 
 #[test]
@@ -216,6 +219,7 @@ fn run_waits_for_a_deleted_value_to_return_and_says_so() {
     assert!(text.contains("0 of 4 nodes have deleted “pizza”."), "{text}");
     let expected = [
         "Removed “pizza” at node 1: 3 of 3 nodes had deleted “pizza” after #",
+        "Tombstones expired at nodes 1, 2 and 4",
         "Restarted node 3: 0 of 4 nodes had deleted “pizza”; stuck, the tombstones expired while a node still \
          had the value",
         "! “pizza” was deleted, but is back",
@@ -227,7 +231,7 @@ fn run_waits_for_a_deleted_value_to_return_and_says_so() {
 fn a_delete_that_reaches_every_node_in_time_stays() {
     let lines = replay_until("200s", &format!("{DELETE}; at 20s restart 3; at 100s kill 2; at 110s restart 2"));
     assert_eq!(lines[3], "Restarted node 3: 4 of 4 nodes had deleted “pizza” after #");
-    assert_eq!(lines[4..], ["Killed node 2", "Restarted node 2"]);
+    assert_eq!(lines[4..], ["Tombstones expired at nodes 1-4", "Killed node 2", "Restarted node 2"]);
 }
 
 #[test]

@@ -17,6 +17,8 @@ mod operators;
 mod oracle;
 mod outage_causes;
 #[cfg(feature = "cli")]
+mod outcomes;
+#[cfg(feature = "cli")]
 mod overlaps;
 #[cfg(feature = "cli")]
 mod rolling;

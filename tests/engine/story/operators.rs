@@ -44,7 +44,8 @@ fn force_leave_says_where_it_ran_and_what_came_of_it() {
         ("at 1s kill 1; at 20s force-leave 3 at 1", "node 1: refused, not running"),
     ] {
         let lines = replay_until("30s", &format!("protocol serf; nodes 3; {commands}"));
-        assert_eq!(*lines.last().unwrap(), format!("Ordered “Force leave” for node 3 at {result}"));
+        let option = if commands.ends_with("prune") { " (prune)" } else { "" };
+        assert_eq!(*lines.last().unwrap(), format!("Ordered “Force leave”{option} for node 3 at {result}"));
     }
 }
 

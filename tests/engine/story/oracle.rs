@@ -191,6 +191,9 @@ fn check_line(played: &Played, line: &StoryLine) {
         StoryEvent::Stopped { nodes, .. } => {
             assert!(has_event(&["down"], &|event| contains(nodes, event.node)), "{line:?}");
         }
+        StoryEvent::TombstonesExpired { nodes, .. } => {
+            assert!(has_event(&["forgot"], &|event| contains(nodes, event.node)), "{line:?}");
+        }
         StoryEvent::JoinStalled { node, .. } => assert!(has_event(&["said"], &|event| event.node == *node), "{line:?}"),
         StoryEvent::ValueLost { .. } => {
             let kinds = ["learned", "repaired", "wrote", "said", "message", "useful"];

@@ -51,8 +51,8 @@ pub use report::{
     ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, Lookup,
     LookupMessage, MessageCount, Mistakes, Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind,
     QuestionLink, QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions, Relapse, Reply,
-    RollingProgress, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Trigger,
-    UnusedLink, Waiting,
+    RollingProgress, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreRing, StoreView, StoreWrite,
+    Trigger, UnusedLink, Waiting,
 };
 pub use report::{JoinCommit, MergedWrite, MergedWrites, Rule};
 pub use story::{

@@ -5,7 +5,7 @@
 
 use super::action::raise::{self, Before, Effect};
 use super::action::raised::{Raised, ends, raised};
-use super::check::{self, access, failover, rule, spread, store};
+use super::check::{self, access, failover, ring, rule, spread, store};
 use super::model::sides::Sides;
 use super::model::topic::Topic;
 use super::report::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Questions, Reply, StoreView};
@@ -153,6 +153,7 @@ impl Timeline {
             services: world.services(),
             lookup: self.story.lookup(world),
             rolling: self.story.rolling(world),
+            ring: ring::describe(world),
             rule: None,
             has_rules: rule::has_rules(world),
         };

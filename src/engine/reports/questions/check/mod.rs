@@ -8,6 +8,7 @@ pub(super) mod membership;
 pub(super) mod merge;
 pub(super) mod obstacles;
 pub(super) mod partial_cut;
+pub(super) mod ring;
 pub(super) mod rule;
 pub(super) mod seats;
 pub(super) mod spread;

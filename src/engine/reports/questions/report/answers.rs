@@ -101,6 +101,10 @@ pub struct AnswerCount {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct MessageCount {
+    /// The messages that were sent until the latest of those gains.
     pub sent: u32,
+    /// The number of gains.
     pub news: u32,
+    /// The messages that were sent until the latest gain or, if that is later, until a node last stopped spreading.
+    pub sent_until_stop: u32,
 }

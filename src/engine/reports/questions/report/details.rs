@@ -6,6 +6,19 @@ use super::QuestionAction;
 use crate::protocol::NodeId;
 use serde::Serialize;
 
+/// The hash ring of a small store. A member has many tokens, but is listed once.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct StoreRing {
+    /// The members, in the order in which a clockwise walk from the default key meets them. A new node is not listed
+    /// until it has its tokens.
+    pub nodes: Vec<NodeId>,
+    /// The current key's replicas, and then the nodes up to the last fallback that holds a hint for it. Empty if a walk
+    /// from that key meets the members in another order than `nodes`, read as a circle.
+    pub walk: Vec<NodeId>,
+}
+
 /// What a node knows about a crash, leave or return, in cases where its [`NodeAnswer`] alone would be misleading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

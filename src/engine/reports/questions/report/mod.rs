@@ -8,8 +8,8 @@ mod rule;
 
 pub use answers::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, Trigger};
 pub use details::{
-    Awareness, Gap, GapKind, JoinCommit, Mistakes, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite,
-    UnusedLink,
+    Awareness, Gap, GapKind, JoinCommit, Mistakes, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreRing,
+    StoreWrite, UnusedLink,
 };
 pub use merge::{MergedWrite, MergedWrites};
 pub use operations::{Lookup, LookupMessage, RollingProgress};
@@ -41,6 +41,8 @@ pub struct Questions {
     pub lookup: Option<Lookup>,
     /// The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause.
     pub rolling: Option<RollingProgress>,
+    /// The hash ring, in a store with at most 12 nodes.
+    pub ring: Option<StoreRing>,
     /// The rule that explains the reaction to the latest action, or why nodes refuse clients.
     pub rule: Option<Rule>,
     /// Whether any action can set `rule` under the current settings.

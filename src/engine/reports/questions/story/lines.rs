@@ -26,6 +26,7 @@ pub(super) struct Lines {
     false_deaths: Option<Fold>,
     stops: Option<Fold>,
     joins: Option<Fold>,
+    expiries: Option<Fold>,
     /// The open line of catalog changes, and the leader that it names.
     critical: Option<(NodeId, Fold)>,
     takeovers: Option<usize>,
@@ -60,7 +61,10 @@ impl Lines {
         let is_warning = is_final
             && !matches!(
                 event,
-                StoryEvent::LateUpdate(_) | StoryEvent::Joined { .. } | StoryEvent::MarkedCritical { .. }
+                StoryEvent::LateUpdate(_)
+                    | StoryEvent::Joined { .. }
+                    | StoryEvent::TombstonesExpired { .. }
+                    | StoryEvent::MarkedCritical { .. }
             );
         let at = micros(world.now());
         self.all.push(Rc::new(StoryLine { at, event, result: None, is_open: false, is_final, is_warning }));
@@ -81,12 +85,13 @@ impl Lines {
         }
     }
 
-    /// Stops adding to the current lines about stops, joins, the catalog and takeovers. Must be called before an
-    /// action on `nodes` gets its own line.
+    /// Stops adding to the current lines about stops, joins, tombstones, the catalog and takeovers. Must be called
+    /// before an action on `nodes` gets its own line.
     pub fn begin_action(&mut self, nodes: &[NodeId]) {
         self.acted_on = nodes.iter().copied().collect();
         self.stops = None;
         self.joins = None;
+        self.expiries = None;
         self.critical = None;
         self.takeovers = None;
     }
@@ -139,6 +144,12 @@ impl Lines {
         self.joins = Some(self.add_node(fold, node));
     }
 
+    pub fn add_expiry(&mut self, world: &dyn World, node: NodeId) {
+        let empty = StoryEvent::TombstonesExpired { nodes: NodeSet::default() };
+        let fold = self.expiries.take().unwrap_or_else(|| self.begin_fold(world, empty));
+        self.expiries = Some(self.add_node(fold, node));
+    }
+
     pub fn add_takeover(&mut self, world: &dyn World, takeover: Takeover) {
         let empty = StoryEvent::Takeover { takeovers: Vec::new(), count: 0 };
         let line = self.takeovers.unwrap_or_else(|| self.push(world, empty));
@@ -161,6 +172,7 @@ impl Lines {
             && let StoryEvent::FalseDeath { nodes }
             | StoryEvent::Stopped { nodes, .. }
             | StoryEvent::Joined { nodes }
+            | StoryEvent::TombstonesExpired { nodes }
             | StoryEvent::MarkedCritical { nodes, .. } = &mut Rc::make_mut(&mut self.all[fold.line]).event
         {
             *nodes = NodeSet::of(fold.nodes.iter().copied());

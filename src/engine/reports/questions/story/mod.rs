@@ -244,7 +244,9 @@ impl StoryWriter {
     fn joins_last_line(&self, acted: &Acted<'_>, action: &StoryAction) -> bool {
         let Some((index, last)) = self.lines.last() else { return false };
         let is_repeated = matches!(action.action, Some(QuestionAction::Kill | QuestionAction::Restart))
-            && last.action().is_some_and(|earlier| earlier.action == action.action);
+            && last
+                .action()
+                .is_some_and(|earlier| earlier.action == action.action && earlier.is_empty == action.is_empty);
         if !is_repeated || last.result.is_some() {
             return false;
         }
@@ -274,6 +276,7 @@ impl StoryWriter {
                     self.losses.observe(scene.world, (node, note), &mut self.lines);
                     self.revivals.observe(scene.world, update, &mut self.lines);
                 }
+                Note::Forgot(_) => self.lines.add_expiry(scene.world, node),
                 Note::TookOver { from, .. } => self.record_takeover(scene, node, from),
                 _ => {}
             }
@@ -420,7 +423,8 @@ impl StoryWriter {
         let ends = self.watches.iter().map(|watch| scene.question(watch).raised.earliest_end);
         let last_step = last_command.map(|command| ends.fold(command.at, Ord::max));
         let deadline = last_step.map(|at| at + world.detection_time() * MAX_WAIT_IN_DETECTION_TIMES);
-        Story { lines, open_until: deadline.filter(|deadline| world.now() < *deadline).map(micros) }
+        let open_until = deadline.filter(|deadline| world.now() < *deadline).map(micros);
+        Story { lines, open_until, tombstones_expire_at: revivals::next_expiry(world).map(micros) }
     }
 }
 

@@ -43,10 +43,14 @@ impl Awaited {
 
     /// Returns the result that stands if no more replies come.
     fn result(&self, world: &dyn World) -> Option<StoryResult> {
-        match &self.eviction {
-            Some(eviction) => eviction.result(world),
-            None => self.redirect.clone().map(|(_, reply)| reply),
+        if let Some(eviction) = &self.eviction {
+            return eviction.result(world);
         }
+        let (_, mut reply) = self.redirect.clone()?;
+        if let StoryResult::Reply { is_dead_end, .. } = &mut reply {
+            *is_dead_end = !self.may_get_reply(world);
+        }
+        Some(reply)
     }
 }
 
@@ -163,6 +167,7 @@ impl Replies {
             text: text.to_string(),
             is_refusal: kind == ReplyKind::Refusal,
             is_redirected: awaited.redirect.is_some(),
+            is_dead_end: false,
             lookup: lookup::result(world, awaited.command, *node, text),
         };
         if let ReplyKind::Redirect(next) = kind {

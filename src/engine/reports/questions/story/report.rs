@@ -20,6 +20,8 @@ pub struct Story {
     pub lines: Vec<StoryLine>,
     /// The time at which to stop waiting for pending results and late updates. `None` if nothing is pending.
     pub open_until: Option<f64>,
+    /// When the next tombstones will expire. `None` if no live node has one, or if a node's clock is wrong.
+    pub tombstones_expire_at: Option<f64>,
 }
 
 /// An action with its result, or a consequence. The order of lines does not imply that one caused the next.
@@ -78,6 +80,10 @@ pub enum StoryEvent {
     /// the next command.
     #[non_exhaustive]
     Joined { nodes: NodeSet },
+    /// Nodes have purged a tombstone, so they would accept the deleted value again. Further ones are added to this line
+    /// until the next command.
+    #[non_exhaustive]
+    TombstonesExpired { nodes: NodeSet },
     /// A deleted value is back, because its tombstones had expired or because siblings were merged.
     #[non_exhaustive]
     ValueReturned { value: String },
@@ -112,6 +118,8 @@ pub struct StoryAction {
     pub peers: NodeSet,
     /// The nodes that the command names, but that do not exist because they could not be added.
     pub missing: NodeSet,
+    /// For a restart or a rolling restart, whether the nodes lose their disks.
+    pub is_empty: bool,
     /// For a kill or a pause, the role that all affected nodes had just before.
     pub role: Option<NodeRole>,
     /// The update, item or number that was written or removed; the amount of a `delay`, `slow`, `clock` or `drift`; or
@@ -148,6 +156,8 @@ pub enum StoryResult {
         text: String,
         is_refusal: bool,
         is_redirected: bool,
+        /// Whether the reply redirects the client to a node that has not answered, with no answer on its way.
+        is_dead_end: bool,
         /// What the reply says, if the command is a service lookup.
         lookup: Option<Box<LookupResult>>,
     },

@@ -1,10 +1,14 @@
-//! Finds deleted values that come back.
+//! Finds deleted values that come back, and the time from which they can.
 
 use super::StoryEvent;
 use super::lines::Lines;
+use crate::engine::reports::questions::check::merge::merge_rule;
 use crate::engine::reports::questions::check::store;
 use crate::engine::reports::world::World;
+use crate::kit::content::GRACE;
+use crate::observe::tally::UpdateTally;
 use crate::protocol::Update;
+use crate::time::Instant;
 use std::ops::Range;
 
 #[derive(Clone, Default)]
@@ -48,4 +52,20 @@ impl Revivals {
             lines.push(world, StoryEvent::ValueReturned { value });
         }
     }
+}
+
+/// Returns when the oldest tombstone that a live node holds will expire. Returns `None` if a clock is wrong, because
+/// each node then has a time of its own.
+pub(super) fn next_expiry(world: &dyn World) -> Option<Instant> {
+    if merge_rule(world) != Some("tombstones") {
+        return None;
+    }
+    let entries = world.tally().updates();
+    // A writer's next write replaces its tombstone.
+    let newest = entries.chunk_by(|a, b| a.update.subject == b.update.subject).filter_map(<[_]>::last);
+    let is_held = |entry: &&UpdateTally| world.is_removal(entry.update) && entry.knowing > 0 && !entry.forgotten;
+    let deleted_at = newest.filter(is_held).map(|entry| entry.born).min()?;
+    let expiry = deleted_at + world.settings().time(GRACE.name);
+    let are_clocks_right = world.nodes().all(|node| world.wall_clock(node) == world.now());
+    (are_clocks_right && world.now() <= expiry).then_some(expiry)
 }

@@ -23,7 +23,7 @@ use crate::engine::reports::questions::report::{
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
-use crate::protocol::{Belief, NodeId};
+use crate::protocol::{Belief, NodeId, Note};
 use crate::report::Reason;
 use crate::sim::command::Command;
 use crate::sim::command::growth::is_add_node;
@@ -238,6 +238,9 @@ impl Question {
             self.record.add_node();
         }
         self.record.gains.observe(world, activity);
+        if activity.notes.iter().any(|(_, note)| *note == Note::Spreading(false)) {
+            self.record.count_stop(world);
+        }
         let was_running = self.stopwatch.end().is_none();
         self.update(world, sides, activity);
         if let Some((errors, average)) = self.errors.as_mut().zip(self.poll.average) {

@@ -107,8 +107,14 @@ impl RecordWriter {
 
     /// Counts one newly informed node, and updates the number of messages sent so far.
     pub fn count_news(&mut self, world: &dyn World) {
-        self.messages.sent = (world.tally().sent - self.sent_before).try_into().unwrap_or(u32::MAX);
+        self.count_stop(world);
+        self.messages.sent = self.messages.sent_until_stop;
         self.messages.news = self.messages.news.saturating_add(1);
+    }
+
+    /// Updates the number of messages sent so far, after a node has stopped spreading.
+    pub fn count_stop(&mut self, world: &dyn World) {
+        self.messages.sent_until_stop = (world.tally().sent - self.sent_before).try_into().unwrap_or(u32::MAX);
     }
 
     pub fn count(&mut self, at: Instant, poll: &Poll) {
