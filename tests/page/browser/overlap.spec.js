@@ -13,7 +13,7 @@ test('an update outlives its source, two kills share a question, and Undo splits
   await stepUntil(page, togglePlay, shows('0 of 5 know that node 1 is dead'));
   await togglePlay();
   await resumeClock(page);
-  await expect(page.getByRole('button', { name: 'Injected pizza at 1: all 5' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Injected pizza at node 1: all 5' })).toBeVisible();
   await click(3);
   await expect(status(page)).toContainText('0 of 4 know that nodes 1 and 3 are dead');
   await page.keyboard.press('ControlOrMeta+z');

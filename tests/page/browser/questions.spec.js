@@ -20,8 +20,8 @@ test('a kill is asked and answered once, and the earlier question comes back by 
   await expect(status(page)).toContainText(/5 of 5 know that node 3 is dead, [\d.]+ s after the kill/);
   await expect(node(page, 1)).toHaveText(/3 is dead$/);
   await expect(page.getByRole('list', { name: words.storyLines.title }).locator('> li > button')).toHaveText([
-    /^Injected pizza at 1: all 6 in [\d.]+\ss$/,
-    /^Killed 3: all 5 marked it dead in [\d.]+\ss$/,
+    /^Injected pizza at node 1: all 6 in [\d.]+\ss$/,
+    /^Killed node 3: all 5 marked it dead in [\d.]+\ss$/,
   ]);
   await expectAccessible(page);
   const announced = await page.evaluate(() => window.announced);

@@ -15,11 +15,11 @@ at 15.129641s get 5
 # stands at 16000000 us, digest 0123456789abcdef`;
 const CAP_LINES = [
   /^Split 1–3 from 4–6/,
-  'Added pizza at 5: accepted',
-  'Added soup at 2: accepted',
-  'Read at 5: only pizza, stale',
-  /^Healed: all 3 have both in [\d.]+\ss$/,
-  'Read at 5: pizza and soup',
+  'Added pizza at node 5: accepted',
+  'Added soup at node 2: accepted',
+  'Read at node 5: only pizza, stale',
+  /^Healed the network: all 3 have both in [\d.]+\ss$/,
+  'Read at node 5: pizza and soup',
 ];
 
 const caption = (page) => page.getByRole('heading', { level: 1 });

@@ -65,7 +65,8 @@ for (const [rule, { value, label }] of Object.entries(RULES)) {
         const drawn = scene.arrows.find(({ message }) => sameMessage(message, messageOf(arrow)));
         // An exchange that shares its band with another has no labels.
         if (!drawn.label) continue;
-        assert.equal(drawn.label, lacked.join(', '), scenario);
+        // A counter sends its counts, and not their change.
+        assert.equal(drawn.label, rule === 'counter' ? 'counts' : lacked.join(', '), scenario);
         labeled += 1;
       }
       assert.ok(labeled > causes.length / 2, scenario);
@@ -83,7 +84,7 @@ test('an item that both nodes wrote is news to neither', async () => {
 test('a counter has increments, counts per node and a total', async () => {
   const writes = 'at 0s inject 1 4; at 0s inject 1 5; at 0s inject 2 7';
   const { page, question, lines } = await at(9, `anti-entropy; nodes 2; set merge counter; ${writes}`);
-  assert.match(lines[2], /^Injected \+1 at 2: both.* in /);
+  assert.match(lines[2], /^Injected \+1 at node 2: both.* in /);
   assert.match(page.caption, /^Both nodes have a total of 3\.$/);
   const { card } = (await sceneAt(page, question.end)).exchanges.find(({ isFeatured }) => isFeatured);
   assert.deepEqual(card.rows.map((row) => `${row.holder} ${row.value}`).sort(), ['1 had 2 + 0 = 2', '2 had 0 + 1 = 1']);
@@ -96,8 +97,8 @@ test('a count of several writes says so, and names no word that was written twic
   assert.equal(countLabels(question)[0], 'have all 3 writes');
   const split = 'at 0s partition 1-2 | 3-4; at 0s inject 1 A; at 0s inject 3 B; at 9s kill 4; at 10s restart 4';
   const { lines } = await at(20, `anti-entropy; nodes 4; set merge union; ${split}`);
-  assert.match(lines[1], /^Injected A at 1: stuck at 2 of 4/);
-  assert.match(lines[2], /^Injected B at 3: stuck at 2 of 4/);
+  assert.match(lines[1], /^Injected A at node 1: stuck, 2 of 4 have the write/);
+  assert.match(lines[2], /^Injected B at node 3: stuck, 2 of 4 have the write/);
   assert.match(lines[4], /stuck, .* A and B/);
 });
 
@@ -124,5 +125,19 @@ test('without a look-ahead, an arrow that brings only one of the writes appears 
     const { questions } = engine.questions();
     const [{ id }] = questions;
     assert.equal(summaries.read(questions)[id].narrative.arrows.length, engine.narrative(id).arrows.length);
+  }
+});
+
+test('no arrow of a counter says “+1”', async () => {
+  const writes = 'at 0s inject 1; at 0s inject 1; at 0s inject 1; at 3s inject 1';
+  for (const protocol of ['anti-entropy', 'rumor', 'mail']) {
+    const { page } = await at(9, `${protocol}; nodes 2; set merge counter; set latency 200ms; ${writes}`);
+    const labels = new Set();
+    for (let us = 0; us < 6e6; us += 1e5) {
+      await page.run.seek(us);
+      for (let i = 0; i < 3; i += 1) await page.tick(0);
+      for (const { label } of (await page.draw()).arrows) labels.add(label ?? '');
+    }
+    assert.ok(labels.has('counts') && ![...labels].some((label) => /\d/.test(label)), `${protocol}: ${[...labels]}`);
   }
 });

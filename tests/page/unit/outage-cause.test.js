@@ -72,7 +72,7 @@ test('followers of a restarted leader keep their election timers', async () => {
 
 test('a line of several kills times each takeover from the kill of its own master', async () => {
   const one = await at(30, 'redis; nodes 6; seed 17; at 1s kill 2; at 17s kill 4');
-  assert.equal(one.lines[0], `Killed 2 and 4: node 5 replaced 2 in ${stopwatchOf(one.question, one.frame).time}`);
+  assert.equal(one.lines[0], `Killed nodes 2 and 4: node 5 replaced 2 in ${stopwatchOf(one.question, one.frame).time}`);
   const two = await at(50, 'redis; nodes 10; seed 235; at 1s kill 4; at 13s kill 2');
   // No master is replaced within the node timeout of 15 s.
   assert.match(two.lines[0], /node 9 replaced 4 in 2\d\.\d s, node 7 replaced 2 in 2\d\.\d s$/);
@@ -81,5 +81,5 @@ test('a line of several kills times each takeover from the kill of its own maste
 test('a leave that costs the quorum ends without a check mark', async () => {
   const { question, frame, lines } = await at(30, 'consul; nodes 3; at 5s kill 2; at 6s leave 3');
   assert.equal(stopwatchOf(question, frame).isSuccess, false);
-  assert.equal(lines[1], 'Told 3 to leave: stuck, no majority');
+  assert.equal(lines[1], 'Told node 3 to leave: stuck, no majority');
 });

@@ -42,7 +42,7 @@ test('nodes that take a crash for a leave consider the node gone', async () => {
 test('a result keeps its count when a node stops later', async () => {
   const { question, lines } = await at(30, 'serf; nodes 6; at 1s kill 3; at 20s pause 5; at 21s kill 5', true);
   assert.equal(question.total, 4);
-  assert.match(lines[0], /^Killed 3: all 5 marked it dead/);
+  assert.match(lines[0], /^Killed node 3: all 5 marked it dead/);
 });
 
 test('a question that ends because a node stops says so', async () => {

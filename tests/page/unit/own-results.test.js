@@ -10,9 +10,9 @@ const EMPTY_RESTART = 'at 1s inject 1; at 1s kill 1; at 1s restart 1 empty';
 
 /** Each scenario, with a time in seconds and a line of its story at that time. */
 const LINES = [
-  [`${PAUSED_MASTER} failover 4`, 30, /^Told 4 to fail over: timed out$/m],
-  [`${PAUSED_MASTER} failover 4 force`, 30, /^Told 4 to force a failover: /m],
-  [`${PAUSED_MASTER} takeover 4`, 30, /^Told 4 to take over without a vote: /m],
+  [`${PAUSED_MASTER} failover 4`, 30, /^Told node 4 to fail over: timed out$/m],
+  [`${PAUSED_MASTER} failover 4 force`, 30, /^Told node 4 to force a failover: /m],
+  [`${PAUSED_MASTER} takeover 4`, 30, /^Told node 4 to take over without a vote: /m],
   ['redis; nodes 6; at 1s rolling 1,5 1 120s 30s', 160, /19\.7 s of downtime$/m],
   ['consul; nodes 6; at 1s freeze 1-3; at 2s ask 5 1; at 44s kill 6', 45, /web at 5: server \d did not answer$/m],
 ];

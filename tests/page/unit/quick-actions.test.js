@@ -66,7 +66,7 @@ test('a write that a kill sends to stand-ins is not acknowledged with too few ac
 test('a result counts the nodes behind a partition that take a crashed node for dead', async () => {
   const page = await after('swim', ['isolate 1-3', 'kill 3'], 30);
   await page.tick(100);
-  assert.match(page.lines[1], /^Killed 3: all 5 marked it dead/);
+  assert.match(page.lines[1], /^Killed node 3: all 5 marked it dead/);
 });
 
 test('a write that another overtakes at its coordinator is not acknowledged with too few acks', async () => {
@@ -77,7 +77,7 @@ test('a write that another overtakes at its coordinator is not acknowledged with
   await page.tick(100);
   const { shown } = page.run;
   const events = questionEvents(shown.questions.questions[1], shown);
-  assert.equal(page.lines[0], 'Wrote rice at 1: accepted');
+  assert.equal(page.lines[0], 'Wrote rice at node 1: accepted');
   assert.doesNotMatch(events.map(({ text }) => text).join(), /acks/);
   // In the log, the stand-in gets beans at 0.29 s, and rice at 0.38 s.
   assert.equal((events.find(({ text }) => /hint/i.test(text)).at / 1e6).toFixed(2), '0.29');

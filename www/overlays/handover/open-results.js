@@ -1,4 +1,7 @@
-/** Hurries to a result that an earlier line of the story is waiting for, once the stage has nothing more to show. */
+/**
+ * Hurries to a result that an earlier line of the story is waiting for, or to the expiry of tombstones, once the stage has
+ * nothing more to show.
+ */
 
 /** @import { Move } from '../../session/playback.js' */
 
@@ -6,6 +9,17 @@
 const DOUBLING_MS = 400;
 /** Simulated time per wall time. */
 const MAX_RATE = 20;
+/** A later expiry is out of reach even at that rate. */
+const MAX_EXPIRY_WAIT_US = 600e6;
+
+/**
+ * Returns the time up to which the story is waiting for something, or null.
+ * @param {import('../../engine/types.js').Frame} frame
+ */
+function awaitedTime({ story, now }) {
+  const expiry = story?.tombstones_expire_at ?? Infinity;
+  return story?.open_until ?? (expiry - now <= MAX_EXPIRY_WAIT_US ? expiry : null);
+}
 
 export class OpenResults {
   /** Differs after a jump in time, and when the story or the caption has something new to read. */
@@ -20,7 +34,7 @@ export class OpenResults {
    * @returns {Move | undefined}
    */
   move({ shown, clock, speed, acts, jumps }, ms, readingMs) {
-    const { lines = [], open_until: until = null } = shown.story ?? {};
+    const [lines, until] = [shown.story?.lines ?? [], awaitedTime(shown)];
     const topic = `${jumps} ${lines.length} ${lines.filter((line) => line.is_open).length} ${readingMs}`;
     this.#quietMs = topic === this.#topic && until !== null ? this.#quietMs + ms : 0;
     this.#topic = topic;

@@ -61,11 +61,12 @@ function meaningOf(scene, arrow) {
   if (accusers.length > 0) return words.marks.confirmations(accusers.length);
   const own = step && question?.kind !== 'update' && say.steps[step];
   if (own) return own;
-  const value = updateLabel(question?.value, question?.is_removal);
-  const pull = pullLabel(scene, kind, role === 'cause' ? newsOf(arrow) || value : '');
+  const value = updateLabel(scene, question?.value, question?.is_removal);
+  const news = updateLabel(scene, newsOf(arrow));
+  const pull = pullLabel(scene, kind, role === 'cause' ? news || value : '');
   if (pull) return pull;
   if (role !== 'cause' || !question) return label;
-  if (question.merge) return newsOf(arrow) || label;
+  if (question.merge) return news || label;
   if (question.kind === 'update') {
     // Among servers, a vote or an ack can let a leader commit an update that it does not carry.
     if (!value || question.noun !== 'nodes' || frame.questions?.leaders.length) return label;

@@ -44,7 +44,7 @@ function contentOf(scene, flights, i, hasNews) {
   if (row) return rowText(view, spec, row);
   if (!spec.row && spec.label !== undefined) return labelOf(view, spec.label);
   const update = flights.told[flights.tells[i] - 1];
-  const name = updateLabel(update?.name, update?.is_removal);
+  const name = updateLabel(scene, update?.name, update?.is_removal);
   const pull = pullLabel(scene, flights.kind[i], name);
   if (pull) return pull;
   // A probe that repeats a known update is still a probe, and a share of an average is no update.

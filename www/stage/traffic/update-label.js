@@ -2,9 +2,14 @@
 import { words } from '../../words/words.js';
 
 /**
- * A removal is not named after its value, or its arrow would seem to deliver that value.
+ * A removal is not named after its value, or its arrow would seem to deliver that value. A counter's message carries
+ * counts, which “+1” would pass off as an operation.
  * @template {string | null | undefined} Name
+ * @param {Pick<import('./index.js').Sight, 'run'>} scene
  * @param {Name} name
- * @param {boolean | undefined} isRemoval
+ * @param {boolean} [isRemoval]
  */
-export const updateLabel = (name, isRemoval) => (isRemoval ? words.marks.removal : name);
+export function updateLabel({ run }, name, isRemoval) {
+  if (name && run.setup.knobs.merge === 'counter') return words.marks.counts;
+  return isRemoval ? words.marks.removal : name;
+}

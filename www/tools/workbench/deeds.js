@@ -2,6 +2,7 @@
 import { deedOf } from '../../actions/cluster.js';
 import { servicesOf } from '../../actions/services.js';
 import { available } from '../../actions/targets.js';
+import { nextItemIn } from '../../captions/events.js';
 import { specialZero, zeroText } from '../../captions/zeros.js';
 import { namesOf, numberedNodes } from '../../engine/acts.js';
 import { isLocked } from '../../session/allowed.js';
@@ -65,9 +66,12 @@ function deedAction(app, find, isMain) {
     can: ({ run }) => run.shown.up > 0 && find() !== undefined,
     name: () => deedName(deed()),
     help: () => deed().help,
-    act: (_, nodes = someone(app, deed().name), item = '') => app.gate.now('deed', deed(), nodes, item && `item ${item}`),
+    act: (_, nodes = someone(app, deed().name), item = newItem(app, deed())) => app.gate.now('deed', deed(), nodes, item && `item ${item}`),
   };
 }
+
+/** @type {(app: App, deed: Deed) => string} Left to itself, a node may write an item that is there already. */
+const newItem = ({ run }, { name }) => (name === 'put' && run.protocol.items.length > 0 ? nextItemIn(run) : '');
 
 /** Commands that only some take, by the group of these: others answer with an error. @type {Readonly<Record<string, string>>} */
 const TAKEN_BY = Object.freeze({ failover: 'replica', takeover: 'replica', 'move-slots': 'master' });

@@ -352,6 +352,7 @@ export default {
     'dieser Knoten erreicht nur # von # Mastern und braucht die Mehrheit',
   'this node just rejoined and is waiting for configuration updates':
     'dieser Knoten ist gerade zurückgekehrt und wartet auf die aktuelle Konfiguration',
+  'this node knows no master of any slot': 'dieser Knoten kennt für keinen Slot einen Master',
   'some slots have no live master': 'Manche Slots haben keinen lebenden Master',
   'ERR You should send CLUSTER FAILOVER to a replica (this node is a master)':
     'ERR You should send CLUSTER FAILOVER to a replica: Das hier ist ein Master, er hat niemanden abzulösen',

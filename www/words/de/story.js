@@ -32,7 +32,7 @@ const by = (number, one, several) => (number === 1 ? one : several);
 /** @type {(nodes: Nodes, noun?: string) => string} */
 const named = ({ ids, size }, noun = 'Knoten') => (ids ? `${noun} ${ids}` : `${count(size)} ${noun}`);
 const subject = (/** @type {ActionFacts} */ { nodes, role }) => named(nodes, role ? ROLES[role] : undefined);
-const place = (/** @type {ActionFacts} */ { nodes, hasResult }) => `an ${(hasResult && nodes.ids) || named(nodes)}`;
+const place = (/** @type {ActionFacts} */ { nodes }) => `an ${named(nodes)}`;
 
 /** @param {CountFacts} facts */
 function who({ yes, total, noun, hasNoun }) {
@@ -95,7 +95,7 @@ export const storyLines = {
     heal: (a) => (a.isPartial ? 'Einige Verbindungen wiederhergestellt' : 'Netz verbunden'),
     join: (a) => `${subject(a)} ${a.isNew ? 'hinzugefügt' : 'dazugeholt'}`,
     leave: (a) => `${subject(a)} abgemeldet`,
-    rolling: (_action) => 'Rolling Restart begonnen',
+    rolling: (a) => `Rolling Restart${a.isEmpty ? ' mit leeren Platten' : ''} begonnen`,
     failover: (a) => `Failover ${place(a)} angefordert`,
     forcedFailover: (a) => `Erzwungenes Failover ${place(a)}`,
     takeover: (a) => `Übernahme ohne Wahl ${place(a)}`,
@@ -134,6 +134,7 @@ export const storyLines = {
     'no-contact': 'der Kontaktknoten ist aus',
     'no-message': 'nicht unterwegs',
   },
+  deadEnd: (/** @type {string} */ reply) => `fehlgeschlagen, keine Antwort nach „${reply}“`,
   refusedWith: (reply) => `abgelehnt mit „${reply}“`,
   redirected: (node, reply) => `an Knoten ${node} umgeleitet, „${reply}“`,
   noFalseAlarm: (time) => `kein Fehlalarm in ${time}`,
@@ -229,6 +230,7 @@ export const storyLines = {
   ringBlocked: (member) => `Der Ring kann sich erst ändern, wenn Knoten ${member} zurück ist`,
   joined: (nodes) => `${named(nodes)} ${by(nodes.size, 'ist', 'sind')} dem Ring beigetreten`,
   markedCritical: (leader, nodes) => `Leader ${leader} hat ${named(nodes)} im Katalog als kritisch markiert`,
+  tombstonesExpired: (/** @type {Nodes} */ nodes) => `Tombstones an ${named(nodes)} abgelaufen`,
   valueReturned: (value) => `Gelöscht, aber wieder da: ${value}`,
   stopped: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} sich beendet`,
 };

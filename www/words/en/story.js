@@ -27,14 +27,7 @@ const by = (number, one, several) => (number === 1 ? one : several);
 const named = ({ ids, size }, noun = 'node') =>
   ids ? `${noun}${by(size, '', 's')} ${ids}` : `${count(size)} ${noun}s`;
 
-/**
- * Beside a result, a number is enough.
- * @param {ActionFacts} action
- */
-function target({ nodes, role, hasResult }) {
-  if (role) return named(nodes, ROLES[role]);
-  return (hasResult && nodes.ids) || named(nodes);
-}
+const target = (/** @type {ActionFacts} */ { nodes, role }) => named(nodes, role ? ROLES[role] : undefined);
 
 /**
  * Returns “all 6”, “both servers” or “4 of 5”.
@@ -101,11 +94,11 @@ export const storyLines = {
       const [one, other] = sides.map((side) => side.ids || named(side));
       return sides.length === 2 ? `Split ${one} from ${other}` : `Split the cluster into ${count(sides.length)} groups`;
     },
-    heal: (a) => (a.isPartial ? 'Restored some links' : `Healed${a.hasResult ? '' : ' the network'}`),
+    heal: (a) => (a.isPartial ? 'Restored some links' : 'Healed the network'),
     join: (a) => (a.isNew ? `Added ${named(a.nodes)}` : `Told ${target(a)} to join`),
     joined: (a) => `${named(a.nodes, 'Node')} joined`,
     leave: (a) => `Told ${target(a)} to leave`,
-    rolling: (_action) => 'Began a rolling restart',
+    rolling: (a) => `Began a rolling restart${a.isEmpty ? ' with empty disks' : ''}`,
     failover: (a) => `Told ${target(a)} to fail over`,
     forcedFailover: (a) => `Told ${target(a)} to force a failover`,
     takeover: (a) => `Told ${target(a)} to take over without a vote`,
@@ -152,6 +145,7 @@ export const storyLines = {
     'no-contact': 'its contact is down',
     'no-message': 'not in flight',
   },
+  deadEnd: (/** @type {string} */ reply) => `failed, no answer after “${reply}”`,
   refusedWith: (/** @type {string} */ reply) => `refused with “${reply}”`,
   /** @type {(node: number, reply: string) => string} */
   redirected: (node, reply) => `redirected to node ${node}, “${reply}”`,
@@ -251,6 +245,7 @@ export const storyLines = {
   joined: (/** @type {Nodes} */ nodes) => `${named(nodes)} ${by(nodes.size, 'has', 'have')} joined the ring`,
   /** @type {(leader: number, nodes: Nodes) => string} */
   markedCritical: (leader, nodes) => `leader ${leader} marked ${named(nodes)} critical in the catalog`,
+  tombstonesExpired: (/** @type {Nodes} */ nodes) => `tombstones expired at ${named(nodes)}`,
   valueReturned: (/** @type {string} */ value) => `deleted ${value} is back`,
   stopped: (/** @type {Nodes} */ nodes) => `${named(nodes)} stopped`,
 };

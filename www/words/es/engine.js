@@ -352,6 +352,7 @@ export default {
     'este nodo solo alcanza a # de # maestros y necesita la mayoría',
   'this node just rejoined and is waiting for configuration updates':
     'este nodo acaba de volver y espera la configuración actual',
+  'this node knows no master of any slot': 'este nodo no conoce el maestro de ningún slot',
   'some slots have no live master': 'algunos slots no tienen ningún maestro vivo',
   'ERR You should send CLUSTER FAILOVER to a replica (this node is a master)':
     'ERR You should send CLUSTER FAILOVER to a replica: este es un maestro y no tiene a quién relevar',

@@ -36,8 +36,7 @@ const named = ({ ids, size }, [one, several] = NODE) =>
   ids ? `${by(size, one, several)} ${ids}` : `${count(size)} ${several}`;
 /** @type {(nodes: Nodes) => string} */
 const withArticle = (nodes) => `${nodes.ids ? by(nodes.size, 'el ', 'los ') : ''}${named(nodes)}`;
-const place = (/** @type {ActionFacts} */ { nodes, hasResult }) =>
-  `en ${(hasResult && nodes.ids) || withArticle(nodes)}`;
+const place = (/** @type {ActionFacts} */ { nodes }) => `en ${withArticle(nodes)}`;
 /** @type {(participle: string) => (action: ActionFacts) => string} */
 const done =
   (participle) =>
@@ -110,7 +109,7 @@ export const storyLines = {
     heal: (a) => (a.isPartial ? 'Algunos enlaces restablecidos' : 'Red reconectada'),
     join: (a) => (a.isNew ? done('añadido')(a) : `Entrada pedida ${place(a)}`),
     leave: (a) => `Salida pedida ${place(a)}`,
-    rolling: (_action) => 'Reinicio escalonado iniciado',
+    rolling: (a) => `Reinicio escalonado iniciado${a.isEmpty ? ' con discos vacíos' : ''}`,
     failover: (a) => `Failover pedido ${place(a)}`,
     forcedFailover: (a) => `Failover forzado ${place(a)}`,
     takeover: (a) => `Relevo sin votación ${place(a)}`,
@@ -149,6 +148,7 @@ export const storyLines = {
     'no-contact': 'su contacto está apagado',
     'no-message': 'no está en camino',
   },
+  deadEnd: (/** @type {string} */ reply) => `falló, sin respuesta tras «${reply}»`,
   refusedWith: (reply) => `rechazado con «${reply}»`,
   redirected: (node, reply) => `redirigido al nodo ${node}, «${reply}»`,
   noFalseAlarm: (time) => `ningún falso positivo en ${time}`,
@@ -247,6 +247,7 @@ export const storyLines = {
   joined: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'unió', 'unieron')} al anillo`,
   markedCritical: (leader, nodes) =>
     `el líder ${leader} registró estado crítico para ${withArticle(nodes)} en el catálogo`,
+  tombstonesExpired: (/** @type {Nodes} */ nodes) => `las lápidas caducaron en ${withArticle(nodes)}`,
   valueReturned: (value) => `Reaparece ${value}, que se había borrado`,
   stopped: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'detuvo', 'detuvieron')}`,
 };
