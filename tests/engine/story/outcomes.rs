@@ -44,6 +44,14 @@ fn a_read_that_is_redirected_to_a_dead_master_has_failed() {
     let lines = replay_until("5s", "protocol redis; nodes 6; at 3s get 6; at 4s kill 2; at 4.5s get 6");
     assert!(lines[0].ends_with("node 2 replied “OK, slot 8058 is served here”"), "{lines:?}");
     assert!(lines[2].ends_with("failed, node 6 replied “MOVED 8058 to node 2”, which did not answer"), "{lines:?}");
+
+    // The pings that node 6 goes on sending to node 2 are not the client's request.
+    let mut run = begin("protocol redis; nodes 6; at 4s kill 2; at 4.5s get 6");
+    for millis in (4_500..25_000).step_by(5) {
+        run.advance(Instant::ZERO + Duration::from_millis(millis), u64::MAX);
+        let result = serde_json::to_value(&story(&*run).lines[1].result).unwrap();
+        assert_eq!(result["is_dead_end"], true, "at {millis} ms");
+    }
 }
 
 #[test]

@@ -43,14 +43,18 @@ impl Awaited {
 
     /// Returns the result that stands if no more replies come.
     fn result(&self, world: &dyn World) -> Option<StoryResult> {
-        if let Some(eviction) = &self.eviction {
-            return eviction.result(world);
+        match &self.eviction {
+            Some(eviction) => eviction.result(world),
+            None => self.redirect.clone().map(|(_, reply)| reply),
         }
-        let (_, mut reply) = self.redirect.clone()?;
-        if let StoryResult::Reply { is_dead_end, .. } = &mut reply {
-            *is_dead_end = !self.may_get_reply(world);
-        }
-        Some(reply)
+    }
+
+    /// Marks a redirect as a dead end once the client cannot reach the node that it names. A later reply still counts.
+    fn check_redirect(&mut self, world: &dyn World) {
+        let Some((sender, StoryResult::Reply { is_dead_end, .. })) = &mut self.redirect else { return };
+        let (sender, next) = (*sender, self.nodes[0]);
+        let is_on_its_way = || world.is_undelivered(&|from, to, _| (from, to) == (sender, next));
+        *is_dead_end = *is_dead_end || !(world.is_up(next) && world.are_linked(sender, next) && is_on_its_way());
     }
 }
 
@@ -131,6 +135,7 @@ impl Replies {
                 self.record(world, index, reply, lines);
             }
         }
+        self.awaited.iter_mut().for_each(|awaited| awaited.check_redirect(world));
     }
 
     /// Returns the index in `awaited` of the command that a reply answers.

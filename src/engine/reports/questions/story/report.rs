@@ -156,7 +156,7 @@ pub enum StoryResult {
         text: String,
         is_refusal: bool,
         is_redirected: bool,
-        /// Whether the reply redirects the client to a node that has not answered, with no answer on its way.
+        /// Whether the reply redirects the client to a node that its request did not reach.
         is_dead_end: bool,
         /// What the reply says, if the command is a service lookup.
         lookup: Option<Box<LookupResult>>,
