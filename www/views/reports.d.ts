@@ -109,8 +109,10 @@ export interface GraphQuery {
   since?: number;
 }
 
-export interface Graph extends Omit<Rust.Graph, 'vertices' | 'notes'> {
+export interface Graph extends Omit<Rust.Graph, 'vertices' | 'edges' | 'legend' | 'notes'> {
   vertices: Vertex[];
+  edges: Edge[];
+  legend: { style: Edge['style']; label: string }[];
   notes: (Omit<Rust.Note, 'status'> & { status: Status })[];
   /** Each node's side of a partition. The view adds this. */
   sides?: number[];
@@ -125,4 +127,7 @@ export interface Vertex extends Omit<Rust.Vertex, 'status' | 'card'> {
   card: Card | null;
 }
 
-export type Edge = Rust.Edge;
+export interface Edge extends Omit<Rust.Edge, 'style'> {
+  /** The view adds `one-way`, for a link that is cut only in its arrow's direction. */
+  style: Rust.Edge['style'] | 'one-way';
+}

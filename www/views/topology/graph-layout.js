@@ -39,7 +39,8 @@ export function forestLayout(vertices, { cousinGap = 1.2, deepestLast = false } 
  */
 function asNetwork({ layout, vertices, edges, network }) {
   const numbers = new Map(vertices.map(({ id }, index) => [id, index + 1]));
-  const links = edges.map(({ from, to }) => [numbers.get(from) ?? 1, numbers.get(to) ?? 1]);
+  // A link's direction must not move its nodes.
+  const links = edges.map(({ from, to }) => [numbers.get(from) ?? 1, numbers.get(to) ?? 1].sort((a, b) => a - b));
   return { network: network ?? { shape: layout, founders: vertices.length, contacts: [] }, links };
 }
 

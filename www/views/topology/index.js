@@ -1,12 +1,11 @@
 /** The Topology view: any graph that a run reports, drawn according to its layout. */
-import { sidesOf } from '../../stage/layout/sides.js';
 import { nothing } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
 import { windowStart } from '../affected.js';
 import { describeCard } from '../card.js';
 import { neutralRow, withPlainClock } from '../rows.js';
 import { COLOR, heading, legend, paragraph, translate } from '../shapes.js';
-import { withBrokenLinks, withPartition } from './broken-links.js';
+import { withBrokenLinks, withCuts } from './broken-links.js';
 import { layOut, prepareLayout } from './graph-layout.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
 import { drawHashRing, ringLegend } from './hash-ring.js';
@@ -96,11 +95,16 @@ const withCounters = (graph, nodes) => ({
 
 /**
  * Returns the one node whose links are drawn in a full mesh that would be a solid web; otherwise nothing.
+ * It is a running node, and of those the first with the most links that are cut.
  * @param {Graph} graph
  */
-function sampleOfMesh({ layout, vertices }) {
+function sampleOfMesh({ layout, vertices, edges }) {
   if (layout !== 'mesh' || vertices.length <= MAX_WHOLE_MESH) return undefined;
-  return vertices.find(({ truth }) => truth === 'running') ?? vertices[0];
+  const running = vertices.filter(({ truth }) => truth === 'running');
+  const cut = edges.filter(({ style }) => style === 'broken' || style === 'one-way');
+  const cutsAt = (/** @type {{ id: string }} */ { id }) =>
+    cut.filter(({ from, to }) => from === id || to === id).length;
+  return running.sort((a, b) => cutsAt(b) - cutsAt(a))[0] ?? vertices[0];
 }
 
 /**
@@ -139,7 +143,7 @@ export const topologyView = {
     if (!run.shown.cut || !run.cuts) return graph;
     // The run's own copy may arrive after this load.
     const cuts = await client.ask('cuts');
-    const split = showsUpdate ? withPartition(graph, sidesOf(cuts, run.shown.nodes).sides) : graph;
+    const split = showsUpdate ? withCuts(graph, cuts) : graph;
     return { ...split, sides: cuts.sides };
   },
 

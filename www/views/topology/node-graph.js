@@ -15,6 +15,7 @@ export const EDGE_STYLE = {
   dotted: { color: COLOR.edge, width: 3, dash: '2 9' },
   lit: { color: COLOR.current, width: 8 },
   broken: { color: COLOR.line, width: 5 },
+  'one-way': { color: COLOR.edge, width: 4, dash: '12 10' },
   compare: { color: COLOR.edge, width: 5 },
   message: { color: COLOR.edge, width: 3.5 },
 };
@@ -150,7 +151,7 @@ export function drawNodeGraph(graph, layout) {
     // A link of the network carries nothing, so it is gray and its head is open.
     const isLink = edge.style === 'solid' && graph.name === 'neighbors';
     const style = isLink ? { color: COLOR.edge, width: 4 } : EDGE_STYLE[edge.style];
-    const head = edge.directed && edge.style !== 'broken' && (isLink ? 'open' : true);
+    const head = edge.directed && edge.style !== 'broken' && (isLink || edge.style === 'one-way' ? 'open' : true);
     const [start, end] = [
       toward(from, via, radius + (edge.style === 'message' ? 12 : 0)),
       toward(to, via, radius + (head ? 3 : 0)),

@@ -52,7 +52,8 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} Bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# Verbindung', other: '# Verbindungen' }),
   notShown: (/** @type {number} */ total) => `${count(total)} weitere ausgeblendet.`,
-  blockedLink: 'durch Partition oder Absturz getrennt',
+  blockedLink: 'Verbindung getrennt oder Knoten abgestürzt',
+  oneWayLink: 'nur in Pfeilrichtung getrennt',
   deadLink: 'Verbindung zu abgestürztem Knoten',
   fullMesh: (/** @type {number} */ node) =>
     `Jeder Knoten erreicht jeden anderen. Gezeichnet sind nur die Verbindungen von Knoten ${node}.`,

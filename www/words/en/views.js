@@ -52,7 +52,8 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# link', other: '# links' }),
   notShown: (/** @type {number} */ total) => `${count(total)} more not shown.`,
-  blockedLink: 'cut by a partition or a crash',
+  blockedLink: 'cut link, or link to a crashed node',
+  oneWayLink: 'cut only in the arrow’s direction',
   deadLink: 'link to a crashed node',
   fullMesh: (/** @type {number} */ node) =>
     `Every node can contact every other. Only the links of node ${node} are drawn.`,

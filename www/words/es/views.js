@@ -52,7 +52,8 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# enlace', other: '# enlaces' }),
   notShown: (/** @type {number} */ total) => `${count(total)} más sin mostrar.`,
-  blockedLink: 'cortado por una partición o una caída',
+  blockedLink: 'enlace cortado o a un nodo caído',
+  oneWayLink: 'cortado solo en el sentido de la flecha',
   deadLink: 'enlace a un nodo caído',
   fullMesh: (/** @type {number} */ node) =>
     `Cada nodo puede contactar con todos los demás. Solo se dibujan los enlaces del nodo ${node}.`,
