@@ -94,6 +94,8 @@ test('a list that can be read in two ways is not guessed at', () => {
     [[EN], SIZES, '10,100, 500', null],
     [ALL, SIZES, '10,100,1,000', null],
     [[DE, ES], SIZES, '1,000', null],
+    [[EN], SIZES, '1.000', null],
+    [ALL, SIZES, '10 100', null],
     [[EN], SHARE, '0,1%, 0,5%', null],
     [[EN], SHARE, '0,5%', null],
     [[EN], SHARE, '0%,0,5%,1%', null],

@@ -3,6 +3,7 @@ import { addressWith, leaveDialog, pushDialog, writeHash } from '../../session/a
 import { copyText } from '../../ui/clipboard.js';
 import { Dialog } from '../../ui/dialog.js';
 import { el } from '../../ui/dom.js';
+import { readInteger } from '../../ui/typed-value.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { inLanguage } from '../../ui/language.js';
 import { count, translated, words } from '../../words/words.js';
@@ -49,6 +50,8 @@ export class Panel {
   #writes = false;
   /** Whether somebody asked about a cluster of one. */
   #alone = false;
+  /** Why the typed size was refused. */
+  #sizeProblem = '';
   #timer = 0;
   /** @type {{ products: { name: string, label: string }[], places: string[] }} */
   #choices = { products: [], places: [] };
@@ -131,6 +134,7 @@ export class Panel {
     if ('text' in more || 'product' in more) [this.#restored, this.#isOutdated, this.#comparisonError] = [null, false, ''];
     Object.assign(this.#asked, more);
     this.#copied = this.#alone = false;
+    this.#sizeProblem = '';
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#answer(), delay);
     this.#draw();
@@ -258,15 +262,18 @@ export class Panel {
       html`<div class="choice" role="group" aria-label=${title}><span>${title}</span><div>${options.map(({ label, is, ask }) =>
         html`<button type="button" aria-pressed=${String(is)} @pointerdown=${holdOn} @click=${() => this.#ask(ask)}>${label}</button>`)}${more}</div></div>`;
     const other = (/** @type {Event} */ { target }) => {
-      const wanted = Math.round(Number(/** @type {HTMLInputElement} */ (target).value));
-      if (!(wanted > 0)) return;
-      this.#ask({ nodes: Math.min(MAX_NODES, Math.max(MIN_NODES, wanted)) });
-      this.#alone = wanted < MIN_NODES;
+      const { value: text } = /** @type {HTMLInputElement} */ (target);
+      if (!text.trim()) return;
+      const { value: wanted, problem } = readInteger(text, 1, MAX_NODES);
+      if (!problem) this.#ask({ nodes: Math.max(MIN_NODES, wanted) });
+      this.#alone = !problem && wanted < MIN_NODES;
+      this.#sizeProblem = problem;
       this.#draw();
     };
     return html`<div class="rest">
       ${choice(say.many, SIZES.map((size) => ({ label: count(size), is: nodes === size, ask: { nodes: size } })),
-        html`<input type="number" min=${MIN_NODES} max=${MAX_NODES} aria-label=${say.other} placeholder=${say.other} .value=${SIZES.includes(nodes) ? '' : String(nodes)} @change=${other}>`)}
+        html`<input type="text" autocomplete="off" aria-invalid=${this.#sizeProblem !== ''} aria-label=${say.other} placeholder=${say.other} .value=${SIZES.includes(nodes) ? '' : String(nodes)} @change=${other}>`)}
+      ${this.#sizeProblem ? html`<p class="error" role="alert">${this.#sizeProblem}</p>` : nothing}
       ${this.#alone ? html`<p class="remark" role="status">${say.alone}</p>` : nothing}
       ${choice(say.where, this.#choices.places.map((name) => ({ label: /** @type {Record<string, string>} */ (say.places)[name], is: place === name, ask: { place: name } })))}
       ${choice(say.busy, PAUSES.map((time) => ({ label: spaced(time), is: pause === time, ask: { pause: time } })))}

@@ -2,7 +2,7 @@
 import { specialZero, zeroText } from '../../captions/zeros.js';
 import { usesRounds } from '../../session/setup.js';
 import { decimal, words as say } from '../../words/words.js';
-import { readable } from '../workbench/values.js';
+import { localized, readable } from '../workbench/values.js';
 import { placeOf } from './question.js';
 
 /** @import { Cell, Knob, Metric } from '../../engine/types.js' */
@@ -23,13 +23,6 @@ export const chosen = ({ chosen }, name) => chosen.find(([axis]) => axis === nam
 export function shownValue(value, zero) {
   return zero && specialZero([zero], zero.setting, value) ? zeroText(zero, readableRange) : value;
 }
-
-/**
- * Returns a setting's value with the language's decimal mark. A version, or a distribution's arguments, keep their points.
- * @param {string} value
- * @param {string} [kind] That of the setting.
- */
-export const localized = (value, kind) => (kind === 'choice' || value.includes('(') ? value : value.replace(/(?<=\d)\.(?=\d)/g, decimal(0.5, 1)[1]));
 
 /** @param {string} value */
 export const readableRange = (value) => readable(value).replace('..', '–');

@@ -1,7 +1,8 @@
 /** A sweep as a table: every point in numbers. */
 import { el } from '../../ui/dom.js';
 import { count, words } from '../../words/words.js';
-import { chosen, figure, localized, shownValue } from './results.js';
+import { localized } from '../workbench/values.js';
+import { chosen, figure, shownValue } from './results.js';
 
 /**
  * @param {import('./types.js').Reading} reading

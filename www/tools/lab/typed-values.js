@@ -3,7 +3,7 @@
  * English, and in “0,5 %” in German and Spanish.
  */
 import { amountOf } from '../../engine/amount.js';
-import { written } from '../workbench/values.js';
+import { NUMERIC_KINDS, typedValue, usesDecimalComma } from '../../ui/typed-value.js';
 import { valuesIn } from './values.js';
 
 /**
@@ -12,17 +12,11 @@ import { valuesIn } from './values.js';
  * @property {readonly number[] | null} [range]
  */
 
-const NUMERIC_KINDS = ['int', 'number', 'share', 'duration', 'latency'];
 /** A semicolon, or a comma that is not between two digits. Those in `lognormal(20ms,0.5)` belong to the value. */
 const CERTAIN_SEPARATOR = /(?:;|(?<!\d),|,(?!\d))(?![^(]*\))/;
 const COMMA_BETWEEN_DIGITS = /\d,\d(?![^(]*\))/;
 /** As in `0,10%,20%`, whose author puts no spaces between values. */
 const UNSPACED_SEPARATOR = /\D,\d/;
-const GROUPED_BY_COMMAS = /(?<![\d.,])[1-9]\d{0,2}(?:,\d{3})+(?![\d,])/g;
-const GROUPED_BY_POINTS = /(?<![\d.,])[1-9]\d{0,2}(?:\.\d{3})+(?![\d.])/g;
-const DECIMAL_COMMA = /(?<![\d.,])(\d+),(\d+)(?![\d,]|\.\d)/g;
-/** The page writes a link's capacity so. The engine takes bytes per second. */
-const KILOBYTES = /^([\d.,]+)\s?kB\/s$/;
 
 /**
  * Returns a list's values in the engine's syntax, or null if it can be read in two ways. The engine judges the values.
@@ -33,13 +27,14 @@ const KILOBYTES = /^([\d.,]+)\s?kB\/s$/;
  */
 export function typedValues(text, accepted, locale) {
   if (!NUMERIC_KINDS.includes(accepted.kind)) return valuesIn(text);
-  const hasDecimalComma = (0.5).toLocaleString(locale).includes(',');
+  const hasDecimalComma = usesDecimalComma(locale);
   const parts = text.split(CERTAIN_SEPARATOR).map((part) => part.trim());
-  const read = (/** @type {string} */ part) => engineValue(part, accepted.kind, hasDecimalComma);
+  const read = (/** @type {string} */ part) => typedValue(part, accepted.kind, locale) ?? part;
   const joined = parts.map(read);
-  // A German “1.500 ms” may be 1500 ms, or the engine's 1.5 ms. No percentage is that large.
-  const mayBeGrouped = (/** @type {string} */ part) => part.search(GROUPED_BY_POINTS) >= 0 && !/[%(,]/.test(part);
-  if (hasDecimalComma && accepted.kind !== 'int' && parts.some(mayBeGrouped)) return null;
+  // A space between digits may separate thousands or values. Commas are weighed below.
+  const isAmbiguous = (/** @type {string} */ part) =>
+    /\d\s\d/.test(part) || (!part.includes(',') && typedValue(part, accepted.kind, locale) === null);
+  if (parts.some(isAmbiguous)) return null;
   if (!COMMA_BETWEEN_DIGITS.test(text)) return joined;
 
   const split = parts.flatMap(valuesIn).map(read);
@@ -79,23 +74,6 @@ function likelierReading(text, { joined, split }, hasDecimalComma) {
  * @param {string} text
  */
 const hasDecimalPercentage = (text) => /\d,\d*[1-9]\s?%/.test(text) && !UNSPACED_SEPARATOR.test(text);
-
-/**
- * Returns one value as the engine writes it, as far as it is in the language's own form.
- * @param {string} text
- * @param {string} kind
- * @param {boolean} hasDecimalComma
- */
-function engineValue(text, kind, hasDecimalComma) {
-  if (text.includes('(')) return text;
-  const ungrouped = (/** @type {RegExp} */ pattern) => text.replace(pattern, (digits) => digits.replace(/\D/g, ''));
-  let value = text;
-  if (!hasDecimalComma) value = ungrouped(GROUPED_BY_COMMAS);
-  else if (kind === 'int' || text.includes(',')) value = ungrouped(GROUPED_BY_POINTS);
-  if (hasDecimalComma && (kind !== 'int' || KILOBYTES.test(value))) value = value.replace(DECIMAL_COMMA, '$1.$2');
-  const kilobytes = Number(KILOBYTES.exec(value)?.[1]);
-  return Number.isNaN(kilobytes) ? written(value) : String(Math.round(1000 * kilobytes));
-}
 
 /**
  * Returns whether somebody may have meant a value: it is well formed, and in range.

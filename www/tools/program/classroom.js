@@ -4,6 +4,7 @@ import { BROKEN } from '../../engine/problem.js';
 import { Dialog } from '../../ui/dialog.js';
 import { save, textFile } from '../../ui/files.js';
 import { readText } from '../../ui/text.js';
+import { readInteger } from '../../ui/typed-value.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
 import { challengeMenu } from './challenge-menu.js';
@@ -11,6 +12,8 @@ import { explanation, totalOf } from './results.js';
 import { readRoster } from './roster.js';
 import { distinctNames, programOf } from './submission.js';
 import { RUNS, Trials } from './trials.js';
+
+const MAX_SEED = 2 ** 32 - 1;
 
 /** @import { Challenge, Verdict } from '../../engine/types.js' */
 /**
@@ -178,7 +181,10 @@ export class Classroom {
     const submit = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-      this.#check(challenge, String(form.get('links')), form.get('seed') ? Number(form.get('seed')) : undefined);
+      const typed = String(form.get('seed')).trim();
+      const seed = typed ? readInteger(typed, 0, MAX_SEED) : undefined;
+      if (seed?.problem) this.#reset(seed.problem);
+      else this.#check(challenge, String(form.get('links')), seed?.value);
     };
     const pick = () => /** @type {HTMLElement} */ (this.#dialog.element.querySelector('[type=file]')).click();
     const body = html`<form @submit=${submit}>
@@ -187,7 +193,7 @@ export class Classroom {
           <div class="field"><label for="classroom-challenge">${words.program.challenge}</label>
             ${challengeMenu(this.#challenges.all, challenge, this.#choose, 'classroom-challenge')}</div>
           <div class="field"><label for="classroom-seed">${words.program.seed}</label>
-            <input id="classroom-seed" name="seed" type="number" min="0" max="4294967295"></div></div>
+            <input id="classroom-seed" name="seed" type="text" inputmode="numeric" autocomplete="off"></div></div>
         <div class="group"><button class="button primary">${check}</button>
           <button type="button" class="button" @click=${pick}>${words.program.openExport}</button>
           <input type="file" accept=".csv,.tsv,.txt,text/*" hidden @change=${(/** @type {Event} */ event) => this.#openFile(event)}></div></form>

@@ -35,12 +35,3 @@ export function candidatesFor(setup, choice, catalog, isLocked) {
   const all = protocol?.topology === 'used' ? [{ ...plain[0], topology: setup.topology }, ...plain] : plain;
   return all.map((choices) => ({ ...after(choices), program: '' }));
 }
-
-/**
- * Returns a typed size without its thousands separators, in any language. Other text stays, for the engine to refuse.
- * @param {string} text
- */
-export function typedSize(text) {
-  const size = text.trim();
-  return /^\d{1,3}([,.\s]\d{3})+$/.test(size) ? size.replace(/\D/g, '') : size;
-}

@@ -1,13 +1,13 @@
 /** Settings as labeled fields. */
-import { withUnitOf } from '../../engine/duration.js';
 import { shapeOf } from '../../engine/network.js';
 import { isLocked } from '../../session/allowed.js';
+import { NUMERIC_KINDS, readSetting } from '../../ui/typed-value.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
-import { readable, stepped, written } from './values.js';
+import { localized, readable, stepped } from './values.js';
 
 /** @import { Field } from './settings.js' */
-/** @typedef {(name: string, value: string) => unknown} Change */
+/** @typedef {(name: string, value: string, problem?: string) => unknown} Change `problem`: why it is unreadable. */
 
 /** @param {Event} event */
 const inputOf = ({ target }) => /** @type {HTMLInputElement} */ (target);
@@ -24,7 +24,7 @@ const isCustomGraph = (value) => shapeOf(value) === 'lists';
  * @param {Change} change
  */
 function textInput(field, change) {
-  const { name, help, value, kind, problem, placeholder } = field;
+  const { name, help, value, kind = '', problem, placeholder } = field;
   const step = (/** @type {number} */ direction) => {
     const next = stepped(field, direction);
     if (next !== null) change(name, next);
@@ -32,11 +32,17 @@ function textInput(field, change) {
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     if (event.key === 'ArrowUp' || event.key === 'ArrowDown') step(event.key === 'ArrowUp' ? 1 : -1);
   };
+  const onChange = (/** @type {Event} */ event) => {
+    const typed = readSetting(inputOf(event).value, kind, value);
+    change(name, typed.value, typed.problem);
+  };
+  // A refused value stays as its error quotes it.
+  const text = problem || !NUMERIC_KINDS.includes(kind) ? readable(value, kind) : localized(readable(value, kind));
   const input = html`<input type="text" id="${idOf(field)}" title=${help} ?disabled=${isDisabled(field)}
-    .value=${readable(value, kind)} placeholder=${placeholder ?? nothing} autocomplete="off" spellcheck="false"
+    .value=${text} placeholder=${placeholder ?? nothing} autocomplete="off" spellcheck="false"
     aria-invalid=${problem !== ''} aria-describedby="${idOf(field)}-problem" @keydown=${onKey}
-    @change=${(/** @type {Event} */ event) => change(name, written(withUnitOf(inputOf(event).value, value), kind))}>`;
-  if (!field.steps && !['int', 'number', 'share'].includes(kind ?? '')) return input;
+    @change=${onChange}>`;
+  if (!field.steps && !['int', 'number', 'share'].includes(kind)) return input;
   const stepButton = (/** @type {number} */ direction, /** @type {string} */ sign) =>
     html`<button type="button" tabindex="-1" aria-hidden="true" @click=${() => step(direction)}
       ?disabled=${isDisabled(field) || stepped(field, direction) === null}>${sign}</button>`;

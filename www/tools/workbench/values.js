@@ -1,6 +1,6 @@
 /** Values of settings as people write them, and as the engine does: “10–100 ms” is `10ms..100ms`. */
 import { amountOf } from '../../engine/amount.js';
-import { asPercentage } from '../../ui/percentage.js';
+import { decimal } from '../../words/words.js';
 
 const RANGE = /^([\d.]+)(\D+)\.\.([\d.]+)(\D+)$/;
 const AMOUNT = /^([\d.]+)([a-zµ]+)$/;
@@ -13,13 +13,12 @@ export function readable(value, kind) {
   return value.replace(AMOUNT, '$1 $2');
 }
 
-/** Whatever else somebody wrote goes to the engine as it is, which says what is wrong with it. @param {string} text @param {string} [kind] */
-export function written(text, kind) {
-  const value = kind === 'share' ? asPercentage(text.trim()) : text.trim();
-  const [, least, unit, most, unitToo] = /^([\d.]+)\s*([a-zµ]*)\s*(?:–|-|\.\.|to|bis|a)\s*([\d.]+)\s*([a-zµ]+)$/.exec(value) ?? [];
-  if (least) return `${least}${unit || unitToo}..${most}${unitToo}`;
-  return value.replace(/^([\d.]+)\s+([a-zµ]+|%)$/, '$1$2');
-}
+/**
+ * Returns a setting's value with the language's decimal mark. A version, or a distribution's arguments, keep their points.
+ * @param {string} value
+ * @param {string} [kind] That of the setting.
+ */
+export const localized = (value, kind) => (kind === 'choice' || value.includes('(') ? value : value.replace(/(?<=\d)\.(?=\d)/g, decimal(0.5, 1)[1]));
 
 /**
  * Like `amountOf`, but also reads a latency: the middle of a range, or the first figure of a distribution.
