@@ -206,3 +206,17 @@ test('the chart beside a chain counts from the same crash', async () => {
   assert.deepEqual(gauge.truth.at(-1), { state: 'crashed', since: 0, until: 40e6 });
   assert.equal(gauge.marks.at(-1).at, source.why(1, { node: 3 }).events.at(-1).at - 20e6);
 });
+
+test('the news that one node sends is drawn as news, as it is when all nodes are shown', async () => {
+  const everyNode = Array.from({ length: 12 }, (_, i) => i + 1);
+  const newsFrom = async (source, nodes) => {
+    const { events } = (await view(source, { kind, nodes, since: 0 })).data;
+    return events.filter(({ node, news }) => node === 1 && news).map(({ at, peer }) => [at, peer]);
+  };
+  for (const scenario of ['at 0s inject 1', 'protocol swim; at 0s kill 3', 'protocol serf; at 0s inject 1']) {
+    const source = traced(`nodes 12; seed 1; ${scenario}`, 10);
+    const expected = await newsFrom(source, everyNode);
+    assert.ok(expected.length > 0, scenario);
+    assert.deepEqual(await newsFrom(source, [1]), expected, scenario);
+  }
+});
