@@ -99,6 +99,8 @@ export interface SequenceSpec extends BaseSpec {
 
 /** An event whose links are references. */
 export interface LinkedEvent extends Omit<TraceEvent, 'cause' | 'basis'> {
+  /** What a `command` event does. */
+  command?: Rust.CommandView;
   /** What a message is called on the page. */
   label: string;
   cause?: LinkedEvent;

@@ -2,8 +2,10 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { actsOf } from '../../../www/engine/acts.js';
 import { shiftedChart } from '../../../www/overlays/why/inquiry.js';
 import { layOut } from '../../../www/views/sequence/layout.js';
+import { timeText } from '../../../www/views/sequence/text.js';
 import { everyNth } from '../sampling.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
@@ -219,4 +221,18 @@ test('the news that one node sends is drawn as news, as it is when all nodes are
     assert.ok(expected.length > 0, scenario);
     assert.deepEqual(await newsFrom(source, [1]), expected, scenario);
   }
+});
+
+test('a command about one link is named as Undo names it', async () => {
+  const source = traced('protocol swim; nodes 4; at 1s cut 2 | 4; at 2s cut 1 > 3; at 3s heal 2 | 4', 4);
+  source.run.acts = actsOf({ commands: source.engine.setup().commands, decoded: source.engine.commands() });
+  const { description } = await view(source, { kind, since: 0, until: 4e6, messageKinds: [] });
+  assert.match(description, /cut 2–4\..*cut 1→3\..*restore 2–4\./);
+});
+
+test('a time just before the origin is not minus zero', () => {
+  assert.deepEqual(
+    [-20_000, -60_000].map((us) => timeText(us)),
+    ['0.0 s', '-0.1 s'],
+  );
 });

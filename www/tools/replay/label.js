@@ -1,20 +1,9 @@
 /** Names a gesture in a few words, from its commands. */
 import { numberedNodes, readAct, settingsAt } from '../../engine/acts.js';
+import { linkLabel } from '../../views/link-label.js';
 import { words } from '../../words/words.js';
 
 /** @import { CommandView } from '../../engine/generated.js' */
-
-/**
- * Returns “1–3” or “1→3” if a command cuts or restores one link or drops a message, and otherwise ''.
- * @param {CommandView} command
- */
-function linkName(command) {
-  if (command.kind === 'drop') return `${command.from}→${command.to}`;
-  if (command.kind !== 'cut' && command.kind !== 'restore') return '';
-  const [from, to] = [command.from, command.to].map(numberedNodes);
-  if (from.length !== 1 || to.length !== 1) return '';
-  return `${from[0]}${command.one_way ? '→' : '–'}${to[0]}`;
-}
 
 /**
  * Returns the selection that a command acts on, or null if it has none or is about two or more groups.
@@ -53,8 +42,8 @@ export function labelOf({ texts, acts = [] }, frame, knobs = []) {
   const name = verb === 'inject' && frame?.questions?.services ? say.updateService : usualName;
   const asWritten = name + text.slice(verb.length);
   if (!command) return asWritten;
-  const link = linkName(command);
-  if (link) return `${command.kind === 'restore' ? say.restore : name} ${link}`;
+  const link = linkLabel(command);
+  if (link) return link;
   const target = targetOf(command);
   if (!target) return name;
   if (target.kind !== 'numbers') return asWritten;

@@ -132,13 +132,14 @@ const initiator = ({ node, cause }) => (cause?.kind === 'send' || cause?.kind ==
  * @param {TraceEvent[]} trace
  * @param {Source['run']} run
  */
-function link(trace, { protocol }) {
+function link(trace, { protocol, acts }) {
   /** @type {LinkedEvent[]} */
   const events = [];
   for (const entry of trace) {
     const label = protocol?.messages[entry.message?.kind ?? -1]?.label ?? entry.name;
     /** @type {LinkedEvent} */
     const event = { ...entry, label, cause: events[entry.cause ?? -1], basis: events[entry.basis ?? -1] };
+    if (event.kind === 'command') event.command = acts.find(({ text }) => text === entry.name)?.command;
     if (event.kind === 'receive' && event.cause) event.cause.arrival = event;
     const send = event.cause?.kind === 'receive' ? event.cause.cause : undefined;
     if (send && (event.kind === 'learn' || event.adopted)) send.news ??= event;

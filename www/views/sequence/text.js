@@ -1,5 +1,6 @@
 /** The words for the events of a sequence diagram. */
 import { count, decimal, translated, words } from '../../words/words.js';
+import { linkLabel } from '../link-label.js';
 import { lateness, resendCount, resendRemarks, wasBlocked } from './resends.js';
 
 /** @import { Explanation, LinkedEvent } from '../trace.js' */
@@ -8,7 +9,12 @@ import { lateness, resendCount, resendRemarks, wasBlocked } from './resends.js';
  * @param {number} us
  * @param {number} [digits]
  */
-export const timeText = (us, digits = 1) => `${decimal(us / 1_000_000, digits, digits)} s`;
+export function timeText(us, digits = 1) {
+  const seconds = us / 1_000_000;
+  // A negative time that rounds to zero would keep its sign.
+  const isZero = Number(seconds.toFixed(digits)) === 0;
+  return `${decimal(isZero ? 0 : seconds, digits, digits)} s`;
+}
 
 /** @param {LinkedEvent} event */
 const counterText = ({ counter }) => (counter ? `${translated(counter[0])} ${count(counter[1])}` : '');
@@ -57,6 +63,7 @@ export function rowText(event) {
     case 'timeout':
       return translated(name);
     case 'command':
+      return linkLabel(event.command) || name;
     case 'order':
     case 'send':
     case 'receive':
