@@ -114,6 +114,8 @@ export interface Graph extends Omit<Rust.Graph, 'vertices' | 'edges' | 'legend' 
   edges: Edge[];
   legend: { style: Edge['style']; label: string }[];
   notes: (Omit<Rust.Note, 'status'> & { status: Status })[];
+  /** Whether it is a broadcast tree in a run without an update. The view adds this. */
+  lacksUpdate?: boolean;
   /** Each node's side of a partition. The view adds this. */
   sides?: number[];
   /** Set by the view for a whole network, which then stands as it does on the stage. */

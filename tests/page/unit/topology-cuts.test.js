@@ -51,3 +51,8 @@ test('a cut keeps the nodes’ arrangement', async () => {
   assert.ok(before.length >= 9);
   assert.deepEqual(await places('; at 1s cut 1-4 > 5-9'), before);
 });
+
+test('a broadcast tree without an update says why it has no branches', async () => {
+  const { texts } = await topology('protocol swim; nodes 6; at 1s kill 3', 'broadcast');
+  assert.ok(texts.includes(words.views.noGraph));
+});

@@ -134,6 +134,7 @@ export const topologyView = {
     const { graph: name = 'neighbors', nodes, key, neutral, clocks, bars } = spec;
     const since = windowStart(run, spec);
     const plain = withNetwork(await client.ask('graph', { name, nodes, key, since }), run);
+    plain.lacksUpdate = name === 'broadcast' && run.shown.updates === 0;
     if (name === 'neighbors') await prepareLayout(plain);
     const links = bars === false ? { ...plain, bars: [] } : plain;
     const whole = name === 'broadcast' ? withBrokenLinks(links) : links;
@@ -157,6 +158,7 @@ export const topologyView = {
     const sample = sampleOfMesh(graph);
     const edges = graph.edges.filter(({ from, to }) => !sample || from === sample.id || to === sample.id);
     const remarks = [
+      graph.lacksUpdate && graph.vertices.length > 0 ? say.noGraph : '',
       sample ? say.fullMesh(sample.node) : '',
       graph.omitted > 0 ? say.notShown(graph.omitted) : '',
       editable ? say.editHint : '',
