@@ -98,10 +98,10 @@ export const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
 /**
  * Returns the fills that nodes have, with their counts, and then the other marks. In a lesson, it has those of the
  * whole step.
- * @param {Pick<import('./scene.js').Scene, 'coloring' | 'frame' | 'clock' | 'drawn'> & Partial<Pick<import('./scene.js').Scene, 'layout' | 'plan' | 'view'>>} scene
+ * @param {Pick<import('./scene.js').Scene, 'coloring' | 'frame' | 'clock' | 'drawn'> & Partial<Pick<import('./scene.js').Scene, 'arrows' | 'layout' | 'plan' | 'view'>>} scene
  * @returns {LegendEntry[]}
  */
-export function legendOf({ coloring, frame, clock, drawn, layout, plan, view }) {
+export function legendOf({ coloring, frame, clock, drawn, arrows = [], layout, plan, view }) {
   /** @type {(look: Look) => Shape[]} */
   const shapesOf = (look) =>
     layout?.style === 'dots' && look.dot ? [{ path: circle(look.size ? 10 : 6), fill: look.dot }] : node(look);
@@ -130,7 +130,12 @@ export function legendOf({ coloring, frame, clock, drawn, layout, plan, view }) 
   };
   const omitted = layout?.isPlaced ? layout.x.filter(Number.isNaN).length : 0;
   const note = omitted > 0 ? [{ label: view?.labels.omitted ?? words.marks.omitted(omitted), shapes: [] }] : [];
-  const marks = names.map((name) => ({ label: labels[name], shapes: MARKS[name] }));
+  // News of a suspicion or a verdict has the color of that belief.
+  const newsColors = arrows.filter(({ variant }) => variant === 'news').map(({ color }) => color ?? ARROWS.news.color);
+  const shapes = newsColors.includes(ARROWS.news.color)
+    ? MARKS
+    : { ...MARKS, news: arrow('news', undefined, newsColors[0]) };
+  const marks = names.map((name) => ({ label: labels[name], shapes: shapes[name] }));
   return [...fills, ...marks, ...(view ? stagedEntries(view) : []), ...note];
 }
 

@@ -11,7 +11,14 @@ import { count } from '../../words/words.js';
 export function renderLegend(host, app) {
   const sides = (app.beside ? [app, app.beside] : [app]).map(({ run: { shown: frame, clock }, stage }) => {
     const coloring = app.repertoire.coloringOf(frame, app.view, app.protocol.groups);
-    return legendOf({ coloring, frame, clock, drawn: stage.scene?.drawn ?? new Set(), layout: stage.scene?.layout });
+    return legendOf({
+      coloring,
+      frame,
+      clock,
+      drawn: stage.scene?.drawn ?? new Set(),
+      arrows: stage.scene?.arrows,
+      layout: stage.scene?.layout,
+    });
   });
   const entries = new Map(sides.flat().map((entry) => [entry.label, entry]));
   const rows = [...entries.values()].map(({ label, shapes, nodes }) => {
