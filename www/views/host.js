@@ -146,11 +146,14 @@ class Panel {
       const canvas = { ...base, width, height, scale };
       return { canvas, drawing: draw(canvas) };
     };
-    const font = Number.parseFloat(getComputedStyle(element).fontSize);
+    const style = getComputedStyle(element);
+    const font = Number.parseFloat(style.fontSize);
     const full = drawAt(font);
     const share = full.canvas.height / (full.drawing.height ?? 0);
     if (!full.drawing.shrinks || share >= 1) return full;
-    return drawAt(Math.max(MIN_FONT_PX, font * Math.max(MIN_SHRINK, share)));
+    // Larger text must not hide what fits at the usual size.
+    const minShare = MIN_SHRINK / Math.max(1, Number(style.getPropertyValue('--text-scale')));
+    return drawAt(Math.max(MIN_FONT_PX, font * Math.max(minShare, share)));
   }
 }
 

@@ -86,6 +86,8 @@ export class Inquiry {
     const query = { node, about: about ?? claims[0].about, at: run.frame.now };
     const claim = claims.find((one) => JSON.stringify(one.about) === JSON.stringify(query.about));
     this.#open = { query, claims, claim, progress: 0, acts: run.acts };
+    // An earlier message would keep the headline from the question.
+    this.#app.say('');
     this.update();
     if (!this.#bar.contains(document.activeElement)) this.#bar.querySelector('button')?.focus();
     await this.#answer(this.#open).catch((error) => {
