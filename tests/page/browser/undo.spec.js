@@ -1,5 +1,6 @@
 // Undo and redo, long rewinds, New run's seed, Replay and the playback speed.
 import words from '../../../www/words/en.js';
+import { speedUpClock } from './clock.js';
 import { dropFile, expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
 import { compareSetting, raiseSetting } from './what-if.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
@@ -242,4 +243,43 @@ test('Slower and Faster state the speed and its limit, and Esc closes More', asy
   await expect(page.locator('#more')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.locator('#more')).toBeHidden();
+});
+
+test('undoing an action at an earlier bar brings back the later bars', async ({ page }) => {
+  await speedUpClock(page);
+  await openRun(page, 'nodes 50\nset clock rounds\nset stop never\nat 0s inject 1');
+  await expect(status(page)).toContainText('50 of 50');
+  const bar = (round) => page.getByRole('button', { name: new RegExp(`^Round ${round}:`) });
+  await bar(2).click();
+  await expect(bar(5)).toBeVisible();
+  await press(page, 'Kill');
+  await undo(page).click();
+  await expectCaption(page, /^Undone/);
+  await expect(bar(5)).toBeVisible();
+});
+
+test('where Undo’s label has too little room, no word of it is cut', async ({ page }) => {
+  await page.goto('index.html?lang=de&text=1.5');
+  await page.locator('[data-action=inject]').click();
+  await expect(undo(page)).toContainText('Rückgängig');
+  const overflow = await undo(page)
+    .locator('span')
+    .first()
+    .evaluate((label) => {
+      const { right, bottom } = label.getBoundingClientRect();
+      const range = document.createRange();
+      range.selectNodeContents(label);
+      const visible = [...range.getClientRects()].filter(({ top }) => top < bottom - 1);
+      return Math.max(0, ...visible.map((line) => Math.floor(line.right - right)));
+    });
+  expect(overflow).toBe(0);
+});
+
+test('a double click on the opening’s Inject is one action', async ({ page }) => {
+  await page.goto('index.html');
+  await page.locator('[data-action=inject]').dblclick();
+  await press(page, 'Pause');
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await undo(page).click();
+  await expect(status(page)).toContainText(words.status.nothing);
 });

@@ -75,13 +75,16 @@ test('each bar has the count of its moment, and idle rounds are left out', () =>
   }
 });
 
-test('a list keeps its later entries after a rewind, until the run branches', () => {
+test('a list keeps its later entries after a rewind, and an undo brings them back', () => {
   const furthest = new Furthest();
-  const visit = (branch, now) => {
+  const acts = { a: [], b: [{ at: 10, text: 'kill 1' }] };
+  const visit = (branch, now, seen = now) => {
     const entries = [10, 20, 30].filter((at) => at <= now);
-    return furthest.update(branch, 'steps', now, entries).entries;
+    return furthest.update({ acts: acts[branch], generation: 1, shown: { now, seen } }, 'steps', entries).entries;
   };
   assert.deepEqual(visit('a', 45), [10, 20, 30]);
   assert.deepEqual(visit('a', 10), [10, 20, 30]);
   assert.deepEqual(visit('b', 20), [10, 20]);
+  assert.deepEqual(visit('a', 10, 45), [10, 20, 30]);
+  assert.deepEqual(visit('b', 10), [10], 'it has not been seen further');
 });

@@ -1,3 +1,7 @@
+/** @typedef {Pick<import('../../session/run.js').Run, 'acts' | 'generation' | 'shown'>} Branch */
+
+const MAX_BRANCHES = 10;
+
 /**
  * Remembers lists as far as they were seen. The engine's lists shrink on a rewind, but a lecturer who goes back must
  * still see the later entries, and be able to return to them.
@@ -5,7 +9,12 @@
  */
 export class Furthest {
   /** @type {unknown} */
-  #branch;
+  #acts;
+  /**
+   * The lists of the latest branches, by their run and commands. Undo returns to one of them.
+   * @type {Map<string, Map<string, { at: number, entries: Entry[] }>>}
+   */
+  #branches = new Map();
   /** @type {Map<string, { at: number, entries: Entry[] }>} */
   #lists = new Map();
 
@@ -16,18 +25,29 @@ export class Furthest {
 
   /**
    * Returns a list at the latest moment at which it was seen.
-   * @param {unknown} branch Differs after each change of the run's commands, which forgets all lists.
+   * @param {Branch} run
    * @param {string} name
-   * @param {number} now
    * @param {Entry[]} entries The list as it is now.
    */
-  update(branch, name, now, entries) {
-    if (branch !== this.#branch) this.#lists.clear();
-    this.#branch = branch;
+  update(run, name, entries) {
+    if (run.acts !== this.#acts) this.#enter(run);
+    const { now } = run.shown;
     const known = this.#lists.get(name);
     if (known && now < known.at) return known;
     const latest = { at: now, entries };
     this.#lists.set(name, latest);
     return latest;
+  }
+
+  /**
+   * Takes up the lists of the run's branch, unless they reach further than the run has been seen.
+   * @param {Branch} run
+   */
+  #enter({ acts, generation, shown }) {
+    const key = [generation, ...acts.map(({ at, text }) => `${at} ${text}`)].join('\n');
+    this.#acts = acts;
+    this.#lists = new Map([...(this.#branches.get(key) ?? [])].filter(([, { at }]) => at <= shown.seen));
+    this.#branches.delete(key);
+    this.#branches = new Map([...this.#branches, /** @type {const} */ ([key, this.#lists])].slice(-MAX_BRANCHES));
   }
 }

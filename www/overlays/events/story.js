@@ -110,7 +110,7 @@ export class Story {
     const { run, view } = this.#app;
     const { now, story } = run.shown;
     const all = story?.lines ?? [];
-    this.#seen = this.#furthest.update(run.acts, 'lines', now, all);
+    this.#seen = this.#furthest.update(run, 'lines', all);
     const happened = showsQuestions(view) ? all : [];
     this.happened = happened.length;
     this.lines = showsQuestions(view) ? [...all, ...this.#seen.entries.slice(all.length)] : [];
