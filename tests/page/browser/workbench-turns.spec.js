@@ -95,3 +95,27 @@ test('the workbench’s tabs share one line, and Why? shows its whole story', as
   await press(page, words.notice.close);
   await expect(page.locator('#stage')).toBeVisible();
 });
+
+test('a reload keeps the workbench’s tab and the speed', async ({ page }) => {
+  await openRun(page, 'nodes 6\nat 0s inject 1');
+  await page.keyboard.press('s');
+  const tab = page.getByRole('tab', { name: 'Topology' });
+  const speed = page.getByLabel('Speed', { exact: true });
+  await tab.click();
+  await speed.selectOption('5');
+  await expect(speed).toHaveValue('5');
+  await page.reload();
+  await expect(tab).toHaveAttribute('aria-selected', 'true');
+  await expect(speed).toHaveValue('5');
+});
+
+test('on a phone, the run time does not cover the timeline', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openRun(page, 'nodes 6');
+  await page.keyboard.press('s');
+  await expect(page.locator('.track .now')).toBeVisible();
+  const [line, time] = await Promise.all(['.seen', '.now'].map((part) => page.locator(`.track ${part}`).boundingBox()));
+  const below = await page.getByRole('button', { name: 'Settings', exact: true }).boundingBox();
+  expect(time.y).toBeGreaterThanOrEqual(line.y + line.height);
+  expect(time.y + time.height).toBeLessThanOrEqual(below.y);
+});
