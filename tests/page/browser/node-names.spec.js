@@ -55,3 +55,14 @@ test('an exported Topology view shows the names @disk-only', async ({ page }, in
   );
   expect(labels).toEqual(expect.arrayContaining(NAMES));
 });
+
+test('choosing a system that cannot use the graph says that it is gone', async ({ page }) => {
+  await openRun(page, 'nodes 5');
+  await dropFile(page, 'friends.csv', EDGES);
+  await expectNames(page);
+  await page.locator('#title').getByRole('button').click();
+  await page.getByRole('dialog').getByRole('button', { name: /^SWIM/ }).click();
+  await expect(page.locator('#notice')).toContainText('your graph');
+  await page.goBack();
+  await expectNames(page);
+});

@@ -30,6 +30,8 @@ export const title = {
   setting: (label, value) => `${label} ${{ true: 'an', false: 'aus' }[value] ?? value.replace('..', '–')}`,
   phrases: { 'stop never': 'hört nie auf', 'clock timers': 'Timer', 'clock rounds': 'synchrone Runden' },
   more: (settings) => `${settings} weitere`,
+  graphDropped:
+    'Dieser Lauf kann deinen Graphen und seine Namen nicht nutzen. Mit „Zurück“ im Browser kommst du wieder zu ihnen.',
   nowRounds: 'Alle senden jetzt zugleich, in synchronen Runden ohne Latenz. So lassen sich Runden leicht zählen.',
   nowTimers: 'Jeder Knoten sendet jetzt im eigenen Takt, und Nachrichten brauchen Zeit.',
   previous: (result) => `Voriger Lauf: ${result}`,

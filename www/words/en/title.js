@@ -43,6 +43,7 @@ export const title = {
   }),
   /** @type {(settings: number) => string} */
   more: (settings) => `${settings} more`,
+  graphDropped: 'This run cannot use your graph or its names. The browser’s Back button returns to them.',
   nowRounds: 'Nodes now send all at once, in synchronous rounds without latency, so that rounds are easy to count.',
   nowTimers: 'Each node now sends on its own timer, and messages take time.',
   /** @type {(result: string) => string} */

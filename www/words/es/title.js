@@ -33,6 +33,7 @@ export const title = {
   },
   phrases: { 'stop never': 'nunca se detiene', 'clock timers': 'temporizadores', 'clock rounds': 'rondas síncronas' },
   more: (settings) => `${settings} más`,
+  graphDropped: 'Esta ejecución no puede usar tu grafo ni sus nombres. El botón Atrás del navegador los recupera.',
   nowRounds: 'Ahora todos envían a la vez, en rondas síncronas sin latencia, para que sea fácil contarlas.',
   nowTimers: 'Ahora cada nodo envía con su propio temporizador, y los mensajes tardan en llegar.',
   previous: (result) => `Ejecución anterior: ${result}`,
