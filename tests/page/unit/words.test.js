@@ -42,10 +42,10 @@ test('quantities keep two or three digits', () => {
 test('a node is named with its state, its knowledge and its table', () => {
   const state = new Uint8Array([NODE.UP | NODE.KNOWS, 0, NODE.UP]);
   const named = (node, view) => nodeName(frame({ state }), node, view);
-  assert.equal(named(1, { known: [{ name: 'B' }, { name: 'C' }] }), 'Node 1, up, knows, table {B, C}');
-  assert.equal(named(1, { known: [] }), 'Node 1, up, knows');
-  assert.equal(named(1, { known: [{ name: 'B' }], deleted: true }), 'Node 1, up, knows, deleted');
-  assert.equal(named(2), 'Node 2, down, does not know');
+  assert.equal(named(1, { known: [{ name: 'B' }, { name: 'C' }] }), 'Node 1, up, has the update, table {B, C}');
+  assert.equal(named(1, { known: [] }), 'Node 1, up, has the update');
+  assert.equal(named(1, { known: [{ name: 'B' }], deleted: true }), 'Node 1, up, has the update, deleted');
+  assert.equal(named(2), 'Node 2, down, lacks the update');
   assert.equal(nodeName(frame({ state, updates: 0 }), 3), 'Node 3, up');
 });
 
