@@ -387,14 +387,14 @@ test('a card takes the number that a command declares, and refuses anything else
   await openCard(page, 1);
   const field = card(page).getByRole('textbox');
   await expect(field).toBeFocused();
-  for (const text of ['', '-5', ',2', '2.5', '1 000', '4294967296']) {
+  for (const text of ['', '-5', ',2', '2.5', '4294967296']) {
     await field.fill(text);
     await field.press('Enter');
-    await expect(field).toHaveAccessibleDescription('Type a whole number from 0 to 4,294,967,295, in digits only.');
+    await expect(field).toHaveAccessibleDescription('Type a whole number from 0 to 4,294,967,295.');
   }
   await expect(actions(page).last()).toBeInViewport({ ratio: 0.99 });
   await expectAccessible(page);
-  await field.fill('4294967295');
+  await field.fill('4,294,967,295');
   await choose(page, 'Set reading');
   await openCard(page, 2);
   await field.fill('0');

@@ -39,7 +39,6 @@ export const card = {
   },
   number: {
     label: 'Zahl',
-    invalid: (limit) => `Erlaubt ist eine ganze Zahl von 0 bis ${limit}, nur in Ziffern.`,
   },
   link: {
     cutBoth: 'Beide Richtungen kappen',

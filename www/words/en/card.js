@@ -46,7 +46,6 @@ export const card = {
   },
   number: {
     label: 'Number',
-    invalid: (/** @type {string} */ limit) => `Type a whole number from 0 to ${limit}, in digits only.`,
   },
   link: {
     cutBoth: 'Cut both ways',

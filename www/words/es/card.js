@@ -39,7 +39,6 @@ export const card = {
   },
   number: {
     label: 'Número',
-    invalid: (limit) => `Debe ser un número entero de 0 a ${limit}, solo con dígitos.`,
   },
   link: {
     cutBoth: 'Cortar ambos sentidos',
