@@ -448,7 +448,10 @@ impl Tracer {
 
     fn record_note(&mut self, at: Instant, node: NodeId, note: Note, state: &dyn StateReader) {
         let topic = &self.filter.topic;
-        let everything = *topic == Topic::Everything && self.is_selected(node);
+        // A selected sender's trace includes what its messages changed, which tells news from routine traffic.
+        let sender = self.current.as_ref().and_then(|event| event.sender());
+        let is_watched = self.is_selected(node) || sender.is_some_and(|from| self.is_selected(from));
+        let everything = *topic == Topic::Everything && is_watched;
         let is_topic = |update: Update| matches!(topic, Topic::Value(value) if value.subject == update.subject);
         let kind = match note {
             Note::Believes { subject, belief, source } if everything || *topic == Topic::Verdict(subject) => {
