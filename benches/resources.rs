@@ -2,7 +2,8 @@
 
 use crate::workloads::{Memory, WORKLOADS, Workload};
 use std::alloc::{GlobalAlloc, Layout, System};
-use std::sync::atomic::{AtomicBool, AtomicIsize, AtomicUsize, Ordering::Relaxed};
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicBool, AtomicIsize, AtomicUsize};
 use std::time::Instant;
 
 /// Wraps the system allocator to count allocations. Counting costs as much as allocating, so it starts after the timed

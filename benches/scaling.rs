@@ -3,7 +3,8 @@
 use crate::workloads::begin;
 use cpu_time::ProcessTime;
 use gossip_workshop::observe::Bare;
-use gossip_workshop::protocols::{dynamo::Dynamo, redis::Redis};
+use gossip_workshop::protocols::dynamo::Dynamo;
+use gossip_workshop::protocols::redis::Redis;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;

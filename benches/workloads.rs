@@ -1,8 +1,10 @@
 //! The list of workloads, and the code that runs each on the engine.
 
-use gossip_workshop::observe::{Bare, Observer, recorder::Recorder};
+use gossip_workshop::observe::recorder::Recorder;
+use gossip_workshop::observe::{Bare, Observer};
 use gossip_workshop::protocol::{Course, NodeId, Protocol, Sprint};
-use gossip_workshop::protocols::{rumor::Rumor, swim::Swim};
+use gossip_workshop::protocols::rumor::Rumor;
+use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;

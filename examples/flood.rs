@@ -2,12 +2,17 @@
 //!
 //! Run it with `cargo run --example flood`, and test it with `cargo test --example flood`.
 
+use gossip_workshop::fingerprint::Fingerprint;
+use gossip_workshop::knob::Problem;
 use gossip_workshop::lab::failure::{Counterexample, FaultKind, Promise, Search};
 use gossip_workshop::protocol::*;
 use gossip_workshop::registry::{Entry, Registry};
 use gossip_workshop::report::listing::{Line, Listing, Trigger};
-use gossip_workshop::{fingerprint::Fingerprint, knob::Problem, settings::Settings, sim::scenario, time::Instant};
-use std::{collections::BTreeMap, convert::Infallible};
+use gossip_workshop::settings::Settings;
+use gossip_workshop::sim::scenario;
+use gossip_workshop::time::Instant;
+use std::collections::BTreeMap;
+use std::convert::Infallible;
 
 /// The protocol itself. It would hold the settings, but flooding has none.
 #[derive(Clone)]

@@ -1,6 +1,7 @@
 //! Measures how fanout changes the time that a rumor takes to reach 1,000 nodes: `cargo run --example measure`.
 
-use gossip_workshop::lab::{Plan, summary::Summary};
+use gossip_workshop::lab::Plan;
+use gossip_workshop::lab::summary::Summary;
 use gossip_workshop::registry::Registry;
 use gossip_workshop::sim::scenario;
 

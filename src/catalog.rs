@@ -121,7 +121,8 @@ pub struct ProtocolDetails {
 impl From<&Entry> for ProtocolDetails {
     fn from(entry: &Entry) -> Self {
         let commands = entry.info.deeds.iter().map(|deed| deed.name).collect();
-        let Entry { default_nodes, main_settings, category, topology, can_add_nodes, rolling_restart, .. } = *entry;
+        let Entry { default_nodes, category, can_add_nodes, .. } = *entry;
+        let Info { main_settings, topology, rolling_restart, .. } = entry.info;
         let has_items = entry.info.deeds.iter().any(|deed| deed.usage.contains("ITEM"));
         let items: &[&str] = if has_items { &ITEMS } else { &[] };
         Self {

@@ -16,7 +16,7 @@ use crate::knob::Problem;
 use crate::observe::Tally;
 use crate::observe::frame::Frame;
 use crate::observe::recorder::Recorder;
-use crate::protocol::{Deed, Group, Known, MessageKind, NodeId, Protocol, Ring};
+use crate::protocol::{Deed, Group, Known, MessageKind, NodeId, Protocol, Recording, Ring};
 use crate::settings::Setup;
 use crate::sim::command::Timed;
 use crate::sim::history::{Branch, History};
@@ -128,9 +128,9 @@ pub struct Description<'a> {
     /// The message kinds. A message's `kind` is an index into this list.
     pub messages: Cow<'a, [MessageKind<'a>]>,
     /// The protocol-specific commands.
-    pub deeds: Cow<'a, [Deed<'a>]>,
+    pub deeds: &'a [Deed<'a>],
     /// The node groups. A node's `group` is an index into this list.
-    pub groups: Cow<'a, [Group<'a>]>,
+    pub groups: &'a [Group<'a>],
     /// The hash ring, if the protocol has one. Known only for a run, not in the static catalog.
     pub ring: Option<Ring>,
     /// The settings for which the protocol declares a [trade-off](crate::report::TradeOff). Known only for a run.
@@ -208,7 +208,7 @@ impl<P: Protocol> Run<P> {
     /// protocol cannot supply these, as only the simulator knows which nodes are up.
     fn lookup_facts(&self, node: NodeId) -> Vec<(String, String)> {
         let run = self.present();
-        let Some(answer) = run.protocol().answer(run.node(node)) else { return Vec::new() };
+        let Some(answer) = run.protocol().reporter().expected_lookup(run.node(node)) else { return Vec::new() };
         let up = answer.right.iter().filter(|node| run.is_up(**node)).map(NodeId::to_string).collect::<Vec<_>>();
         let truth = if up.is_empty() { "nowhere".to_string() } else { format!("on nodes {}", up.join(", ")) };
         let age = format!("{:.1} s", run.now().since(answer.at).seconds());
@@ -246,7 +246,10 @@ impl<P: Protocol> Engine for Run<P> {
             timed.at = timed.at.max(seen + Duration::from_micros(1));
             sim::check(self.present().protocol(), self.present().settings(), &timed.command)?;
         }
-        self.present().protocol().read_on(&more.program, seen)?;
+        let Some(recording) = self.present().protocol().recording() else {
+            return Err(Problem::new("program", "Only a recording of real nodes can be extended."));
+        };
+        recording.append(&more.program, seen)?;
         self.planned.extend(coming.iter().cloned());
         sim::command::sort(&mut self.planned);
         self.history.expect(coming);
@@ -352,8 +355,8 @@ impl<P: Protocol> Engine for Run<P> {
         let protocol = self.present().protocol();
         Description {
             messages: protocol.messages(),
-            deeds: protocol.deeds(),
-            groups: protocol.groups(),
+            deeds: protocol.info().deeds,
+            groups: protocol.info().groups,
             ring: protocol.ring(),
             trade_offs: protocol.reporter().trade_offs().iter().map(|trade_off| trade_off.setting).collect(),
         }
@@ -461,7 +464,7 @@ impl<P: Protocol> Engine for Run<P> {
     fn setup(&self) -> Setup {
         let commands = self.present().commands().iter().map(Timed::to_string).collect();
         let branches = self.history.branches().iter().map(branches::write).collect();
-        let program = self.present().protocol().written().unwrap_or_else(|| self.setup.program.clone());
+        let program = self.present().protocol().recording().map_or_else(|| self.setup.program.clone(), Recording::text);
         Setup { commands, branches, program, ..self.setup.clone() }
     }
 

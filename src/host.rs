@@ -93,7 +93,7 @@ impl<P: Protocol> Host<P> {
     /// Validates and executes a user's command.
     pub fn order(&mut self, now: Times, order: Order<'_>) -> Result<(), Problem> {
         if let Order::Do(Request { deed, .. }) = order
-            && !self.protocol.deeds().iter().any(|own| own.name == deed)
+            && !self.protocol.info().deeds.iter().any(|own| own.name == deed)
         {
             return Err(Problem::new("command", format!("This protocol has no {deed} command.")));
         }

@@ -2,9 +2,7 @@
 
 use crate::host::{Host, Times};
 use crate::knob::Problem;
-use crate::protocol::{
-    Belief, Effect, Effectiveness, Info, NodeId, Note, Order, Portable, Start, TopologyUse, Update, View, Wire,
-};
+use crate::protocol::{Belief, Effect, Effectiveness, Info, NodeId, Note, Order, Portable, Start, Update, View, Wire};
 use crate::registry::{Problems, prepare};
 use crate::settings::{ABSENT, Settings, Setup};
 use crate::sim::transit::StreamTerms;
@@ -15,8 +13,6 @@ use std::rc::Rc;
 pub struct Entry {
     /// The protocol's static metadata.
     pub info: Info,
-    /// See [`Protocol::TOPOLOGY`](crate::protocol::Protocol::TOPOLOGY).
-    pub topology: TopologyUse,
     open: fn(&Setup, NodeId, u64) -> Opened,
 }
 
@@ -25,7 +21,7 @@ pub type Opened = Result<(Settings, Box<dyn Member>), Problems>;
 
 impl Entry {
     pub const fn of<P: Portable>() -> Self {
-        Self { info: P::INFO, topology: P::TOPOLOGY, open: open::<P> }
+        Self { info: P::INFO, open: open::<P> }
     }
 
     /// Returns whether nodes join and leave explicitly, instead of knowing all members from the start.

@@ -30,7 +30,7 @@ use crate::lab::{self, Outcome, Plan};
 use crate::protocol::{Info, Protocol, TopologyUse};
 use crate::protocols::rumor::{Rumor, RumorOf};
 use crate::protocols::*;
-use crate::report::{Category, RollingRestart};
+use crate::report::Category;
 use crate::settings::{Settings, Setup};
 use crate::sim::command::{Timed, growth};
 use crate::sim::{self, Simulation, clock, machine, network};
@@ -115,20 +115,12 @@ pub struct Entry {
     pub info: Info,
     /// The cluster size that the page starts with: large enough to show the protocol's mechanism.
     pub default_nodes: u32,
-    /// See [`Protocol::MAIN_SETTINGS`].
-    pub main_settings: &'static [&'static str],
-    /// See [`Protocol::PRESET`].
-    pub preset: &'static [(&'static str, &'static str)],
     /// The settings of the [classroom preset](classroom) that depend on the cluster's size or shape.
     pub classroom: &'static [PresetRule],
     /// The protocol's group in the page's menu.
     pub category: Category,
-    /// See [`Protocol::TOPOLOGY`].
-    pub topology: TopologyUse,
     /// See [`Protocol::CAN_ADD_NODES`].
     pub can_add_nodes: bool,
-    /// See [`Protocol::ROLLING_RESTART`].
-    pub rolling_restart: Option<RollingRestart>,
     /// The timed command that gives a measured run its update, if that is not an `inject`.
     #[cfg_attr(not(any(feature = "cli", target_arch = "wasm32")), expect(dead_code))]
     default_write: Option<&'static str>,
@@ -154,13 +146,9 @@ impl Entry {
         Self {
             info: P::INFO,
             default_nodes: 4,
-            main_settings: P::MAIN_SETTINGS,
-            preset: P::PRESET,
             classroom: &[],
             category: Category::Other,
-            topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,
-            rolling_restart: P::ROLLING_RESTART,
             default_write: None,
             zero_meaning: P::zero_meaning,
             check,
@@ -175,15 +163,7 @@ impl Entry {
     /// Returns the entry of a protocol that runs inside the [`Family`] enum, so that it needs no compiled simulator of
     /// its own. `P` must also be listed in [`family`].
     const fn shared<P: Protocol>() -> Self {
-        Self {
-            info: P::INFO,
-            main_settings: P::MAIN_SETTINGS,
-            preset: P::PRESET,
-            topology: P::TOPOLOGY,
-            can_add_nodes: P::CAN_ADD_NODES,
-            rolling_restart: P::ROLLING_RESTART,
-            ..Self::of::<Family>()
-        }
+        Self { info: P::INFO, can_add_nodes: P::CAN_ADD_NODES, ..Self::of::<Family>() }
     }
 
     /// Like [`shared`](Self::shared), but native builds compile a dedicated simulator for `P` to speed up sweeps. The
@@ -257,8 +237,8 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
     problems.extend(sim::check_clock(&settings).err());
     match P::new(&settings) {
         Ok(protocol) => {
-            problems.extend(check_topology(protocol.topology_use(), info.label, &settings).err());
-            sim::command::aliases::resolve(&mut commands, &protocol.deeds());
+            problems.extend(check_topology(info.topology, info.label, &settings).err());
+            sim::command::aliases::resolve(&mut commands, protocol.info().deeds);
             problems.extend(growth::check_all(&protocol, &settings, &commands));
         }
         Err(problem) => problems.push(problem),

@@ -1,10 +1,15 @@
 //! The protocols that can run as real processes.
 
 use gossip_workshop::member::Entry;
-use gossip_workshop::protocols::{
-    anti_entropy::AntiEntropy, central::Central, heartbeat::Heartbeat, mail::Mail, program::Program, push_sum::PushSum,
-    rumor::Rumor, serf::Serf, swim::Swim,
-};
+use gossip_workshop::protocols::anti_entropy::AntiEntropy;
+use gossip_workshop::protocols::central::Central;
+use gossip_workshop::protocols::heartbeat::Heartbeat;
+use gossip_workshop::protocols::mail::Mail;
+use gossip_workshop::protocols::program::Program;
+use gossip_workshop::protocols::push_sum::PushSum;
+use gossip_workshop::protocols::rumor::Rumor;
+use gossip_workshop::protocols::serf::Serf;
+use gossip_workshop::protocols::swim::Swim;
 
 /// The protocols that `gossip-node` can run. Models of whole systems, such as Redis, are omitted: run the real ones
 /// instead.

@@ -68,7 +68,7 @@ fn setup(args: &ClusterArgs, entry: &Entry, me: u32, address_book: &AddressBook)
     knobs.extend(args.set.iter().cloned());
     let neighbors: Vec<String> = address_book.all().keys().map(u32::to_string).collect();
     // Nodes that discover their peers, or contact a fixed server, are not limited to the configured neighbors.
-    let has_topology = entry.topology == TopologyUse::Used;
+    let has_topology = entry.info.topology == TopologyUse::Used;
     let topology = if has_topology { format!("lists {me}:{}", neighbors.join(",")) } else { "mesh".into() };
     Ok(Setup {
         protocol: entry.info.name.into(),

@@ -1,11 +1,10 @@
 //! `gossip-lab find-failure`: searches for a short scenario that breaks a promise.
 
-use super::Failure;
 use super::console::{self, ProgramError};
 use super::output::{diagnostic, note, write_json};
-use super::progress;
 use super::report::{counted, digest};
 use super::world::World;
+use super::{Failure, progress};
 use crate::knob::Problem;
 use crate::lab::Until;
 use crate::lab::failure::{self, Counterexample, FailureScan, FaultKind, Promise, Search, Searcher, Violation};

@@ -1,9 +1,8 @@
 //! `gossip-lab list`: lists the protocols, commands, settings, topologies and metrics.
 
-use super::Failure;
 use super::args::List;
 use super::output::write_json;
-use super::{shorthand, table, zeros};
+use super::{Failure, shorthand, table, zeros};
 use crate::catalog::{
     Catalog, KnobEntry, Limits, MetricEntry, Named, ProtocolDetails, ProtocolEntry, ZeroEntry, of_registry,
 };

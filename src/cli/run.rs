@@ -1,6 +1,5 @@
 //! `gossip-lab run`: runs one simulation and prints its results.
 
-use super::Failure;
 use super::answer::{Answers, QuestionJson, conclude, horizon};
 use super::args::Run;
 use super::console::{self, ProgramError};
@@ -9,8 +8,8 @@ use super::relevant::{Selection, amount, unit};
 use super::report::{
     ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, impasse, marked, why_ended,
 };
-use super::table;
 use super::time_series::TimeSeries;
+use super::{Failure, table};
 use crate::engine::reports::Estimates;
 use crate::engine::reports::questions::Conclusion;
 use crate::lab::metrics::{METRICS, Metric, Unit};

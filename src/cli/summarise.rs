@@ -10,7 +10,8 @@ use crate::lab::grid::Cell;
 use crate::lab::{Ending, Outcome, Until};
 use crate::registry::Registry;
 use crate::settings::Setup;
-use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::Path;
 

@@ -5,14 +5,11 @@ use crate::engine::reports::code::{CodeTrace, LineValue, LineView, ListingView};
 use crate::knob::parse_duration;
 use crate::protocol::NodeId;
 use crate::registry::Registry;
-use crate::report::listing::{Listing, Relation};
+use crate::report::listing::Relation;
 use crate::time::Instant;
 
 /// Checks that each highlighted condition agrees with its operands, and that the highlighted lines follow one path
 /// through each `if`.
-///
-/// Listings whose highlights are inferred from a handler's effects (`Evidence`) are skipped, since they evaluate no
-/// condition.
 pub fn a_lit_comparison_is_true_of_its_values(registry: &Registry) {
     for entry in registry.entries() {
         let mut run = begin(registry, &setup(entry, NODES, 1, &[], BUSY));
@@ -20,9 +17,7 @@ pub fn a_lit_comparison_is_true_of_its_values(registry: &Registry) {
         for step in 0..600 {
             run.advance(Instant::from_micros(step * 20_000), u64::MAX);
             let views = trace.advance(&*run, u32::MAX).expect("there is no event limit");
-            let listings = CodeTrace::listings(&*run).iter();
-            let is_marked = |listing: &Listing| listing.lines.iter().all(|line| line.evidence.is_empty());
-            for (view, _) in views.iter().zip(listings).filter(|(_, listing)| is_marked(listing)) {
+            for view in &views {
                 assert_eq!(check_conditions(view), Ok(()), "{} at {}", entry.info.name, run.now());
             }
         }

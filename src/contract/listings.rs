@@ -5,23 +5,15 @@ use crate::engine::reports::code::CodeTrace;
 use crate::engine::trace::{Trace, TraceEvent};
 use crate::protocol::NodeId;
 use crate::registry::Registry;
-use crate::report::listing::{Condition, Evidence, Line, Trigger};
+use crate::report::listing::{Condition, Line, Trigger};
 use crate::time::Instant;
-
-fn kinds(evidence: &Evidence) -> Vec<&'static str> {
-    match evidence {
-        Evidence::Sent(kinds) | Evidence::NotSent(kinds) => kinds.to_vec(),
-        Evidence::Either(any) => any.iter().flat_map(kinds).collect(),
-        _ => Vec::new(),
-    }
-}
 
 fn message_kinds(line: &Line) -> Vec<&'static str> {
     let received = line.triggers.iter().filter_map(|trigger| match trigger {
         Trigger::Message(kind) => Some(*kind),
         _ => None,
     });
-    received.chain(line.sends.iter().copied()).chain(line.evidence.iter().flat_map(kinds)).collect()
+    received.chain(line.sends.iter().copied()).collect()
 }
 
 /// Checks that listings have distinct IDs, and refer only to messages, settings and values that the protocol declares.
@@ -73,12 +65,7 @@ pub fn a_lit_line_has_sent_its_messages(registry: &Registry) {
                 let Some(at) = view.at.filter(|at| *at + 1e5 > run.now().micros() as f64) else { continue };
                 let events = sends.events(&*run, Instant::from_micros(at as u64));
                 for line in view.lines.iter().filter(|line| line.lit) {
-                    let kinds = match &listing.lines[line.index] {
-                        Line { sends: kinds @ [_, ..], .. } | Line { evidence: [Evidence::Sent(kinds), ..], .. } => {
-                            kinds
-                        }
-                        _ => continue,
-                    };
+                    let kinds @ [_, ..] = listing.lines[line.index].sends else { continue };
                     let is_sent = |event: &&TraceEvent| {
                         (event.kind, event.node, event.at) == ("send", node, at) && kinds.contains(&event.name.as_str())
                     };

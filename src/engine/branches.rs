@@ -67,7 +67,7 @@ pub fn read_commands<P: Protocol>(
     for text in texts {
         commands.push(Timed::parse(text)?);
     }
-    aliases::resolve(&mut commands, &run.protocol().deeds());
+    aliases::resolve(&mut commands, run.protocol().info().deeds);
     command::sort(&mut commands);
     let problems = growth::check_all(run.protocol(), run.settings(), &commands);
     problems.into_iter().next().map_or(Ok(commands), Err)

@@ -4,7 +4,9 @@ use super::has_spread_ended;
 use crate::belief::Census;
 use crate::observe::{Observer, Tally};
 use crate::protocol::{Belief, Knowledge, NodeId, Protocol, Range, Ring, Update};
-use crate::report::{ClientRequest, Clients, Estimate, Holding, Placement, Quorums, RequestLog, Row, Service, Version};
+use crate::report::{
+    ClientRequest, Clients, Estimate, Holding, Mechanisms, Placement, RequestLog, Row, Service, Version,
+};
 use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::network::Cuts;
@@ -33,7 +35,7 @@ pub(crate) trait Cluster {
     fn service(&self, running: &[NodeId]) -> Option<Service>;
     fn accepts_clients(&self, node: NodeId) -> bool;
     fn clients(&self) -> Option<Clients>;
-    fn quorums(&self) -> Option<Quorums>;
+    fn mechanisms(&self) -> &Mechanisms;
     fn placement(&self, node: NodeId, key: &str) -> Option<Placement>;
     fn copies(&self, node: NodeId, key: &str) -> Vec<Row>;
     fn hint_owners(&self, node: NodeId, key: &str) -> Vec<NodeId>;
@@ -110,7 +112,7 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
     }
 
     fn has_spread_ended(&self) -> bool {
-        let is_idle = || self.protocol().reporter().is_reactive() && !self.is_undelivered(&|_, _, _| true);
+        let is_idle = || self.mechanisms().is_reactive && !self.is_undelivered(&|_, _, _| true);
         has_spread_ended(self) || is_idle()
     }
 
@@ -146,12 +148,12 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
         self.protocol().reporter().accepts_clients(self.node(node))
     }
 
-    fn clients(&self) -> Option<Clients> {
-        self.protocol().reporter().clients()
+    fn mechanisms(&self) -> &Mechanisms {
+        self.mechanisms()
     }
 
-    fn quorums(&self) -> Option<Quorums> {
-        self.protocol().reporter().quorums()
+    fn clients(&self) -> Option<Clients> {
+        self.protocol().reporter().clients()
     }
 
     fn placement(&self, node: NodeId, key: &str) -> Option<Placement> {

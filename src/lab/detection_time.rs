@@ -1,7 +1,6 @@
 //! How long a protocol takes to notice a fault, estimated from its settings.
 
-use crate::protocol::{Protocol, Reporter};
-use crate::report::Detector;
+use crate::report::{Detector, Mechanisms};
 use crate::settings::Settings;
 use crate::sim::interval;
 use crate::time::Duration;
@@ -18,16 +17,13 @@ pub(crate) struct DetectionTime {
 }
 
 impl DetectionTime {
-    pub fn of<P: Protocol>(reporter: &dyn Reporter<P>, settings: &Settings) -> Self {
-        Self::new(reporter.detector(), reporter.suspicion_timeout(), interval(settings))
-    }
-
-    fn new(detector: Option<Detector>, suspicion_timeout: Duration, round: Duration) -> Self {
+    pub fn of(mechanisms: &Mechanisms, settings: &Settings) -> Self {
+        let (detector, round) = (mechanisms.detector, interval(settings));
         let timeout = match detector {
             Some(Detector::Timeout(timeout)) => timeout,
             // With exponential arrivals, φ grows by one in every ln 10 intervals.
             Some(Detector::Phi(threshold)) => round * (threshold * LN_10) as u64,
-            _ => suspicion_timeout,
+            _ => mechanisms.suspicion_timeout,
         };
         // Under SWIM, it takes one round until some node probes the silent node, and one more until that probe fails.
         let first = timeout + round * if detector == Some(Detector::Suspicion) { 2 } else { 0 };

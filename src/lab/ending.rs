@@ -42,7 +42,7 @@ pub fn has_spread_ended<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> boo
 pub(super) fn may_miss_nodes<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> bool {
     let topology = run.topology();
     let lacks_link = |node| topology.degree(node) + 1 < topology.nodes();
-    !run.protocol().reporter().relays() && (1..=topology.nodes()).map(NodeId::new).any(lacks_link)
+    !run.mechanisms().relays && (1..=topology.nodes()).map(NodeId::new).any(lacks_link)
 }
 
 /// Returns whether each update has reached its writer's live neighbors, or its writer is down. If nodes do not relay

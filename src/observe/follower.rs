@@ -3,7 +3,7 @@
 use super::call::{Call, Input, LineValue, Namer};
 use super::marked_lines::{self, Candidate, Hit};
 use crate::protocol::{Mark, NodeId};
-use crate::report::listing::{Condition, Line, Listing, Trigger, Variable, names_timer};
+use crate::report::listing::{Condition, Line, Listing, Trigger, names_timer};
 use crate::settings::Settings;
 use crate::time::Instant;
 
@@ -20,7 +20,6 @@ pub(crate) struct Follower {
     /// The pseudocode branches that the running handler has reported so far, through `Context::mark`.
     pub marks: Vec<Mark>,
     pub cursors: Vec<Cursor>,
-    variables: Vec<Variable>,
 }
 
 /// A node's position in one listing.
@@ -68,21 +67,18 @@ pub(crate) fn visible(lines: &'static [Line], settings: &Settings) -> Vec<(usize
 }
 
 impl Follower {
-    pub fn new(node: NodeId, life: u16, listings: &[Listing], variables: Vec<Variable>) -> Box<Self> {
+    pub fn new(node: NodeId, life: u16, listings: &[Listing]) -> Box<Self> {
         let cursors = listings.iter().map(|listing| Cursor::new(listing.lines)).collect();
-        Box::new(Self { node, life, next_input: None, marks: Vec::new(), cursors, variables })
+        Box::new(Self { node, life, next_input: None, marks: Vec::new(), cursors })
     }
 
-    /// Updates the node's position in every listing after it has run a handler call. Fills in [`Call::before`] from the
-    /// previous call.
+    /// Updates the node's position in every listing after it has run a handler call.
     #[cold]
-    pub fn called(&mut self, at: Instant, life: u16, mut call: Call, settings: &Settings, name: Namer<'_>) {
-        call.before = std::mem::replace(&mut self.variables, call.after.clone());
+    pub fn called(&mut self, at: Instant, life: u16, call: &Call, settings: &Settings, name: Namer<'_>) {
         if life != std::mem::replace(&mut self.life, life) {
-            call.before.clone_from(&call.after);
             self.cursors.iter_mut().for_each(|cursor| *cursor = Cursor::new(cursor.lines));
         }
-        self.cursors.iter_mut().for_each(|cursor| cursor.follow(at, &call, settings, name));
+        self.cursors.iter_mut().for_each(|cursor| cursor.follow(at, call, settings, name));
     }
 
     /// Records the due time of a timer that the node's latest handler call set.
@@ -144,13 +140,9 @@ impl Cursor {
         let mut ran = vec![false; self.lines.len()];
         // The lines that enclose the current one.
         let mut path: Vec<&Candidate> = Vec::new();
-        for current @ &Candidate { index, line, can_run } in &candidates {
-            let mut sibling_ran = false;
-            while let Some(sibling) = path.pop_if(|outer| outer.line.indent() >= line.indent()) {
-                sibling_ran = ran[sibling.index];
-            }
-            let is_evident = !line.evidence.is_empty() && line.evidence.iter().all(|one| call.did(*one, sibling_ran));
-            if can_run && is_evident || hits.iter().any(|hit| hit.index == index) {
+        for current @ &Candidate { index, line, .. } in &candidates {
+            path.retain(|outer| outer.line.indent() < line.indent());
+            if hits.iter().any(|hit| hit.index == index) {
                 ran[index] = true;
                 path.iter().for_each(|outer| ran[outer.index] |= outer.can_run && outer.line.mark.is_empty());
             }

@@ -2,6 +2,7 @@
 //! from it.
 
 use crate::knob::Knob;
+use crate::report::RollingRestart;
 use crate::time::Duration;
 use serde::Serialize;
 use std::borrow::Cow;
@@ -34,6 +35,14 @@ pub struct Info {
     pub deeds: &'static [Deed<'static>],
     /// The roles or locations by which the page colors and sorts nodes. Empty if all nodes are alike.
     pub groups: &'static [Group<'static>],
+    /// Whether the protocol uses or rejects topologies other than the full mesh.
+    pub topology: TopologyUse,
+    /// The names of the settings that the “What if…” dialog offers to change. They can include `nodes` and `topology`.
+    pub main_settings: &'static [&'static str],
+    /// The settings, by name and value, that replace the defaults when a user chooses this protocol on the page.
+    pub preset: &'static [(&'static str, &'static str)],
+    /// The rolling restart that the page offers, with its preset for a gossip storm.
+    pub rolling_restart: Option<RollingRestart>,
 }
 
 impl Info {
@@ -49,6 +58,10 @@ impl Info {
         tells_crashes: false,
         deeds: &[],
         groups: &[],
+        topology: TopologyUse::Used,
+        main_settings: &["nodes", "loss"],
+        preset: &[],
+        rolling_restart: None,
     };
 }
 

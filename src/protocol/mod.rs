@@ -41,11 +41,10 @@ mod reporter;
 mod sprint;
 
 pub use crate::belief::Belief;
-use crate::belief::{Census, Countdown, Opinion};
+use crate::belief::{Census, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Problem, Zero};
 pub use crate::names::{CommandId, NodeId, Update};
-use crate::report::RollingRestart;
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 pub use connection::Connection;
@@ -128,9 +127,6 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Returns a message's kind, its transport, and its size in the real system's wire format.
     fn wire(&self, message: &Self::Message) -> Wire;
 
-    /// Returns the node's state as the inspector panel shows it.
-    fn view(&self, node: &Self::Node) -> View;
-
     // Required: digests and checkpoints
 
     /// Hashes the node's state into the run's digest. Include everything that can affect later behavior.
@@ -141,6 +137,11 @@ pub trait Protocol: Clone + Sized + 'static {
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, commons: &Self::Commons) -> usize;
 
     // Everything below has a default.
+
+    /// Returns [`INFO`](Self::INFO). Override it only in a type that wraps one of several protocols.
+    fn info(&self) -> &'static Info {
+        const { &Self::INFO }
+    }
 
     // Tracking updates
 
@@ -182,14 +183,6 @@ pub trait Protocol: Clone + Sized + 'static {
 
     // Settings and commands
 
-    /// Whether the protocol uses or rejects topologies other than the full mesh.
-    const TOPOLOGY: TopologyUse = TopologyUse::Used;
-
-    /// Returns [`TOPOLOGY`](Self::TOPOLOGY). Override it only if that depends on the run.
-    fn topology_use(&self) -> TopologyUse {
-        Self::TOPOLOGY
-    }
-
     /// Returns what zero stands for in the setting `name`, given the other `settings`, or `None` if it is taken
     /// literally. The page and the command line show the result in place of the zero.
     fn zero_meaning(settings: &Settings, name: &str) -> Option<Zero> {
@@ -205,12 +198,6 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Handles a settings change during a run, for example by starting a timer. Called on every running node, with the
     /// previous configuration in `before`.
     fn adapt(&self, before: &Self, node: &mut Self::Node, ctx: &mut Context<'_, Self>) {}
-
-    /// Returns the protocol-specific commands, [`Info::deeds`]. Override it only if they depend on the run.
-    #[doc(alias = "commands")]
-    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
-        Cow::Borrowed(Self::INFO.deeds)
-    }
 
     /// Validates a command before any node receives it. The only [`Deed`]s that reach it are the protocol's own.
     ///
@@ -266,12 +253,6 @@ pub trait Protocol: Clone + Sized + 'static {
         self.census(commons)?.opinions().get(subject.index()).copied()
     }
 
-    /// Returns the suspicion timeouts that are running on `node`.
-    #[doc(alias = "suspicion timeouts")]
-    fn countdowns(&self, node: &Self::Node) -> Vec<Countdown> {
-        Vec::new()
-    }
-
     // TCP connections
 
     /// Returns the connection on which `node` sends a [stream](Wire::stream) message, and its deadlines.
@@ -324,6 +305,11 @@ pub trait Protocol: Clone + Sized + 'static {
 
     // Display
 
+    /// Returns the node's state as the inspector panel shows it. The default shows nothing.
+    fn view(&self, node: &Self::Node) -> View {
+        View::default()
+    }
+
     /// Returns the [`Reporter`] that describes nodes and messages for the State, Chart and Topology views.
     fn reporter(&self) -> &dyn Reporter<Self> {
         &reporter::DefaultReporter
@@ -334,12 +320,7 @@ pub trait Protocol: Clone + Sized + 'static {
         Cow::Borrowed(Self::INFO.messages)
     }
 
-    /// Returns [`Info::groups`]. Override it only if the node groups depend on the run.
-    fn groups(&self) -> Cow<'_, [Group<'_>]> {
-        Cow::Borrowed(Self::INFO.groups)
-    }
-
-    /// Returns the index of the node's group in [`groups`](Self::groups).
+    /// Returns the index of the node's group in [`Info::groups`].
     fn group(&self, node: &Self::Node) -> usize {
         0
     }
@@ -355,28 +336,7 @@ pub trait Protocol: Clone + Sized + 'static {
         Vec::new()
     }
 
-    /// Returns the node's peers in a broadcast tree, with `true` for an eager link and `false` for a lazy one. Empty if
-    /// the protocol builds no trees, or before the first broadcast.
-    fn links(&self, node: &Self::Node) -> Vec<(NodeId, bool)> {
-        Vec::new()
-    }
-
-    /// Returns the correct result of the node's latest service lookup, for comparison with the result that it got.
-    /// Returns `None` if no lookup has completed.
-    fn answer(&self, node: &Self::Node) -> Option<Answer> {
-        None
-    }
-
     // Measurement
-
-    /// The names of the settings that the “What if…” dialog offers to change. They can include `nodes` and `topology`.
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
-
-    /// The settings, by name and value, that replace the defaults when a user chooses this protocol on the page.
-    const PRESET: &'static [(&'static str, &'static str)] = &[];
-
-    /// The rolling restart that the page offers, with its preset for a gossip storm.
-    const ROLLING_RESTART: Option<RollingRestart> = None;
 
     /// Returns how long a measurement runs after the last command, unless the user chooses an end.
     ///
@@ -412,19 +372,23 @@ pub trait Protocol: Clone + Sized + 'static {
 
     // Recordings of real nodes
 
-    /// Appends `text` to a recording of real nodes that is still in progress. The default returns an error.
-    ///
-    /// The run has already been simulated up to `played`, and that part must not change.
-    #[doc(alias = "append recording")]
-    fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        Err(Problem::new("program", "Only a recording of real nodes can be extended."))
-    }
-
-    /// Returns the full text of a recording, including what [`read_on`](Self::read_on) has appended. `None` means that
-    /// the setup's `program` is unchanged.
-    fn written(&self) -> Option<String> {
+    /// Returns the recording that the protocol replays, if it does not run nodes of its own.
+    fn recording(&self) -> Option<&dyn Recording> {
         None
     }
+}
+
+/// A recording of real nodes, which may still be growing.
+pub trait Recording {
+    /// Appends `text`. The run has already been simulated up to `played`, and that part must not change.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `text` does not continue the recording.
+    fn append(&self, text: &str, played: Instant) -> Result<(), Problem>;
+
+    /// Returns the full text, including what has been appended.
+    fn text(&self) -> String;
 }
 
 /// How a protocol reaches quiescence, the state in which no node is [spreading](Protocol::spreading) an update.
@@ -552,15 +516,6 @@ pub struct View {
     pub known: Vec<Known>,
     /// Other details to display, as pairs of label and value.
     pub facts: Vec<(String, String)>,
-}
-
-/// The correct result of a service lookup. The engine filters out the nodes that are down.
-#[derive(Clone, Debug)]
-pub struct Answer {
-    /// All nodes that provide the service, whether they are up or not.
-    pub right: Vec<NodeId>,
-    /// When the node's lookup completed.
-    pub at: Instant,
 }
 
 /// The latest version that a node has of one key, for display.

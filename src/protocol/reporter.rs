@@ -1,14 +1,12 @@
 //! The optional [`Reporter`] trait, by which a protocol describes itself to the page's views and to “What if”.
 
 use super::{NodeId, Note, Protocol, Update};
-use crate::report::listing::{Listing, Variable};
-use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
+use crate::belief::Countdown;
+use crate::report::listing::Listing;
 use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, ReplyKind, Service,
-    TradeOff, Version, common,
-};
-use crate::report::{
-    Direction, ExchangeStep, JoinPlan, LookupResult, Mechanisms, Origin, Services, Status, StopRule, Unavailability,
+    Caption, Card, ClientRequest, Clients, Clocks, Estimate, ExchangeStep, ExpectedLookup, Fact, Holding, Intent,
+    Leadership, LookupResult, Mechanisms, MembershipChanges, Merkle, Origin, Placement, Progress, Reading, ReplyKind,
+    Row, Service, ServiceCatalog, Status, TradeOff, Unavailability, Version, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -17,6 +15,11 @@ use crate::topology::Topology;
 /// Describes the nodes and messages of protocol `P`. It is called only on request, and cannot change a run.
 #[allow(unused_variables)]
 pub trait Reporter<P: Protocol> {
+    /// Returns the facts about the protocol that hold until a setting or the cluster's size changes.
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms::new(settings)
+    }
+
     /// Returns a node's state for display, or `None` to show its [`view`](Protocol::view). The engine adds the node's
     /// membership table.
     fn state(&self, node: &P::Node) -> Option<Card> {
@@ -69,11 +72,6 @@ pub trait Reporter<P: Protocol> {
         &[]
     }
 
-    /// Returns the kind of failure detector, if it can be charted.
-    fn detector(&self) -> Option<Detector> {
-        None
-    }
-
     /// Returns the state of a running node's failure detector for `subject`.
     fn reading(&self, node: &P::Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         None
@@ -92,6 +90,23 @@ pub trait Reporter<P: Protocol> {
     /// Returns the original cause of `note`, an event that the node's latest handler reported. Only a protocol that
     /// replays a recording needs this.
     fn note_origin(&self, node: &P::Node, note: &Note) -> Option<Origin> {
+        None
+    }
+
+    /// Returns the suspicion timeouts that are running on `node`.
+    fn countdowns(&self, node: &P::Node) -> Vec<Countdown> {
+        Vec::new()
+    }
+
+    /// Returns the node's peers in a broadcast tree, with `true` for an eager link and `false` for a lazy one. Empty if
+    /// the protocol builds no trees, or before the first broadcast.
+    fn links(&self, node: &P::Node) -> Vec<(NodeId, bool)> {
+        Vec::new()
+    }
+
+    /// Returns the correct result of the node's latest service lookup, for comparison with the result that it got.
+    /// Returns `None` if no lookup has completed.
+    fn expected_lookup(&self, node: &P::Node) -> Option<ExpectedLookup> {
         None
     }
 
@@ -133,41 +148,15 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the mechanisms whose rules the page may state.
-    fn mechanisms(&self) -> Mechanisms {
-        Mechanisms::default()
-    }
-
-    /// Returns what the ring of `node` says about the join of `joiner`, if a claimant must commit each join.
-    fn join_plan(&self, node: &P::Node, joiner: NodeId) -> Option<JoinPlan> {
-        None
-    }
-
-    /// Returns the rule by which nodes stop spreading an update, if the page should show one.
-    fn stop_rule(&self) -> Option<StopRule> {
-        None
-    }
-
-    /// Returns how many times a node has sent each update that it holds, if the [`stop_rule`](Self::stop_rule) counts
+    /// Returns how many times a node has sent each update that it holds, if the [`Mechanisms::stop_rule`] counts
     /// sends.
     fn send_counts(&self, node: &P::Node) -> Vec<(Update, u32)> {
         Vec::new()
     }
 
-    /// Returns the names of the message kinds that repair a broadcast tree.
-    fn tree_repairs(&self) -> &'static [&'static str] {
-        &[]
-    }
-
     /// Returns the protocol's rule as pseudocode, one listing for each mechanism, the most important first.
     fn listings(&self) -> &'static [Listing] {
         &[]
-    }
-
-    /// Returns the variables of a running node that its pseudocode listings refer to through
-    /// [`Evidence`](crate::report::listing::Evidence). A protocol whose handlers call `Context::mark` needs none.
-    fn variables(&self, me: NodeId, node: &P::Node, commons: &P::Commons) -> Vec<Variable> {
-        Vec::new()
     }
 
     /// Returns the benefits and costs of each main setting. The default suits a protocol that spreads updates.
@@ -181,39 +170,18 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the minimum timeout of a [`Detector::Suspicion`], or, without a [`detector`](Self::detector), how long a
-    /// node can be silent before it is declared dead. “What if” scales its measurements and faults by this time.
-    fn suspicion_timeout(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    /// Returns how long a healthy node waits for any ack of a probe before it suspects the target, if nodes probe.
-    fn probe_deadline(&self) -> Option<Duration> {
-        None
-    }
-
-    /// Returns the services that nodes register and look up, if the protocol has any.
-    fn services(&self) -> Option<Services> {
-        None
-    }
-
-    /// Returns whether this node's catalog lists `agent` as passing rather than critical, or `None` if as neither.
-    fn is_passing(&self, node: &P::Node, agent: NodeId) -> Option<bool> {
-        None
-    }
-
-    /// Returns the agents that this node has marked critical in the catalog as its leader, oldest first.
-    fn marked_critical<'a>(&self, node: &'a P::Node) -> &'a [NodeId] {
-        &[]
-    }
-
-    /// Returns the result of the service lookup that this node has just reported as `reply`.
-    fn lookup_result(&self, node: &P::Node, reply: &str) -> Option<LookupResult> {
-        None
-    }
-
     /// Returns the result that `message` carries, if it is the reply to a service lookup.
     fn lookup_reply(&self, message: &P::Message) -> Option<LookupResult> {
+        None
+    }
+
+    /// Returns a node's part in service discovery, if the protocol has that.
+    fn catalog<'a>(&self, node: &'a P::Node) -> Option<&'a dyn ServiceCatalog> {
+        None
+    }
+
+    /// Returns a node's view of the joins, leaves and failovers under way, if they take several steps.
+    fn membership_changes<'a>(&self, node: &'a P::Node) -> Option<&'a dyn MembershipChanges> {
         None
     }
 
@@ -234,37 +202,6 @@ pub trait Reporter<P: Protocol> {
 
     /// Returns a node's leader election state, or `None` if it takes no part in elections.
     fn leadership(&self, node: &P::Node) -> Option<Leadership> {
-        None
-    }
-
-    /// Returns the plural noun, such as “servers”, that the page uses for an update's
-    /// [`recipients`](Protocol::recipients) and for the voters in an election.
-    fn noun(&self) -> &'static str {
-        "nodes"
-    }
-
-    /// Returns the length of a round, if updates spread by periodic gossip. The page then charts the spread per round.
-    fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
-        settings.has("interval").then(|| settings.time("interval"))
-    }
-
-    /// Returns whether nodes pass on updates that others wrote.
-    fn relays(&self) -> bool {
-        true
-    }
-
-    /// Returns whether a node forwards an update only while it considers the writer alive.
-    fn needs_live_writer(&self) -> bool {
-        false
-    }
-
-    /// Returns which way updates travel when a node contacts a neighbor. It matters only where links are one-way.
-    fn direction(&self, settings: &Settings) -> Direction {
-        Direction::Both
-    }
-
-    /// Returns the node through which every update must pass, if there is one.
-    fn hub(&self) -> Option<NodeId> {
         None
     }
 
@@ -290,12 +227,6 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns whether a client is waiting for this node to answer a query. Reads and writes listed in
-    /// [`requests`](Self::requests) do not count.
-    fn has_pending_query(&self, node: &P::Node) -> bool {
-        false
-    }
-
     /// Returns the purpose of the protocol-specific command with this name, such as a leave or a failover. Joins, reads
     /// and writes can return `None`.
     fn intent(&self, command: &str) -> Option<Intent> {
@@ -307,51 +238,13 @@ pub trait Reporter<P: Protocol> {
         ReplyKind::Answer
     }
 
-    /// Returns whether the ring that `node` holds includes `member`, if nodes learn of a join by gossiping their rings.
-    fn ring_includes(&self, node: &P::Node, member: NodeId) -> Option<bool> {
-        None
-    }
-
     /// Returns whether `node` still considers `member` to be joining, if that keeps other nodes from joining.
     fn lists_as_joining(&self, node: &P::Node, commons: &P::Commons, member: NodeId) -> bool {
         false
     }
 
-    /// Returns how far a staged leave or a manual failover of `subject` has progressed, as `node` sees it. Returns
-    /// `None` if the protocol does not report that.
-    fn command_phase(&self, node: &P::Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
-        None
-    }
-
-    /// Returns what the committed leave of `subject` is still waiting for, as `node` sees it. Only for protocols in
-    /// which the members must agree to a leave.
-    fn pending_leave(&self, node: &P::Node, subject: NodeId) -> Option<PendingLeave> {
-        None
-    }
-
-    /// If `node` is joining and is stuck, returns the member from which it has requested data without success.
-    fn missing_source(&self, node: &P::Node) -> Option<NodeId> {
-        None
-    }
-
-    /// Returns the nodes whose joins are staged but not committed, and so hold up data transfers. Only the node that
-    /// plans ring changes reports any.
-    fn transfer_blockers(&self, node: &P::Node) -> Vec<NodeId> {
-        Vec::new()
-    }
-
     /// If `message` forwards an operator's command to another node, returns the purpose of that command.
     fn forwards(&self, message: &P::Message) -> Option<Intent> {
-        None
-    }
-
-    /// Returns whether nodes send only in response to a message or a command, so that an empty network stays empty.
-    fn is_reactive(&self) -> bool {
-        false
-    }
-
-    /// Returns how many nodes must answer a request, if the protocol is a store.
-    fn quorums(&self) -> Option<Quorums> {
         None
     }
 

@@ -52,10 +52,10 @@ impl Protocol for AntiEntropy {
         knobs: KNOBS,
         messages: &repair::MESSAGES,
         ticks_by_clock: true,
+        main_settings: &["nodes", "loss", "mode", "compare", "merge"],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "mode", "compare", "merge"];
     const CAN_ADD_NODES: bool = true;
 
     type Node = Replica;

@@ -79,11 +79,11 @@ impl Protocol for Central {
         ],
         ticks_by_clock: true,
         groups: &[Group { name: "master", label: "server" }, Group { name: "other", label: "polls the server" }],
+        topology: TopologyUse::Refused,
+        main_settings: &["nodes", "loss", "interval"],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "interval"];
-    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

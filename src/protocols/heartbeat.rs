@@ -98,10 +98,9 @@ impl Protocol for Heartbeat {
         knobs: KNOBS,
         messages: &[MessageKind { name: "heartbeat", label: "heartbeat", shape: Shape::Probe }],
         ticks_by_clock: true,
+        main_settings: &["nodes", "loss", "timeout", "interval"],
         ..Info::PLAIN
     };
-
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "timeout", "interval"];
 
     type Node = Node;
     type Message = Beat;

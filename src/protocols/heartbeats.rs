@@ -117,10 +117,9 @@ impl Protocol for Heartbeats {
         knobs: KNOBS,
         messages: &[MessageKind { name: "counts", label: "heartbeat counters", shape: Shape::Push }],
         ticks_by_clock: true,
+        main_settings: &["nodes", "loss", "detector", "timeout"],
         ..Info::PLAIN
     };
-
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "detector", "timeout"];
 
     type Node = Node;
     type Message = List;

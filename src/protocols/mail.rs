@@ -69,10 +69,10 @@ impl Protocol for Mail {
             MessageKind { name: "mail", label: "update", shape: Shape::Push },
         ],
         ticks_by_clock: true,
+        main_settings: &["nodes", "loss", "anti-entropy"],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "anti-entropy"];
     const CAN_ADD_NODES: bool = true;
 
     type Node = Replica;

@@ -90,10 +90,10 @@ impl Protocol for PushSum {
         ticks_by_clock: true,
         deeds: &[READ],
         groups: &[Group { name: "moving", label: "still converging" }, Group { name: "still", label: "converged" }],
+        main_settings: &["nodes", "loss", "topology"],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "topology"];
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

@@ -14,7 +14,7 @@ impl Registry {
     pub fn experiment(&self, setup: &Setup, axes: &[Axis]) -> Result<Vec<Cell>, SetupError> {
         let entry = self.find(&setup.protocol)?;
         let mut base = setup.clone();
-        for &(name, value) in entry.preset {
+        for &(name, value) in entry.info.preset {
             base.knobs.entry(name.into()).or_insert_with(|| value.into());
         }
         let mut cells = self.vary(&base, axes)?;

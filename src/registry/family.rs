@@ -11,17 +11,15 @@ use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Problem, Zero};
 use crate::protocol::{
-    Alarm, Answer, Belief, Connection, Context, Deed, Group, Info, Knowledge, MessageKind, NodeId, Note, Order,
-    Protocol, Range, Reporter, Ring, Silence, Start, TopologyUse, Update, Urgency, View, Wire,
+    Alarm, Belief, Connection, Context, Info, Knowledge, MessageKind, NodeId, Note, Order, Protocol, Range, Reporter,
+    Ring, Silence, Start, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{
-    Caption, Card, Clocks, Detector, Estimate, ExchangeStep, Fact, LookupResult, Merkle, Placement, Progress, Services,
-};
-use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave,
-    Quorums, Reading, ReplyKind, Row, Service, StopRule, TradeOff, Unavailability, Version,
+    Caption, Card, ClientRequest, Clients, Clocks, Estimate, ExchangeStep, ExpectedLookup, Fact, Holding, Intent,
+    Leadership, LookupResult, Mechanisms, MembershipChanges, Merkle, Origin, Placement, Progress, Reading, ReplyKind,
+    Row, Service, ServiceCatalog, TradeOff, Unavailability, Version,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -93,8 +91,8 @@ macro_rules! family {
                 match self { $(Self::$name(protocol) => protocol.turned(settings).map(Self::$name),)* }
             }
 
-            fn topology_use(&self) -> TopologyUse {
-                match self { $(Self::$name(one) => one.topology_use(),)* }
+            fn info(&self) -> &'static Info {
+                match self { $(Self::$name(one) => one.info(),)* }
             }
 
             fn can_add_nodes(&self) -> bool {
@@ -109,14 +107,6 @@ macro_rules! family {
 
             fn messages(&self) -> Cow<'_, [MessageKind<'_>]> {
                 match self { $(Self::$name(protocol) => protocol.messages(),)* }
-            }
-
-            fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
-                match self { $(Self::$name(protocol) => protocol.deeds(),)* }
-            }
-
-            fn groups(&self) -> Cow<'_, [Group<'_>]> {
-                match self { $(Self::$name(protocol) => protocol.groups(),)* }
             }
 
             fn check(&self, order: Order<'_>) -> Result<(), Problem> {
@@ -234,10 +224,6 @@ macro_rules! family {
                 match self { $(Self::$name(protocol) => protocol.opinion(&commons.$name, subject),)* }
             }
 
-            fn countdowns(&self, node: &Node) -> Vec<Countdown> {
-                match self { $(Self::$name(protocol) => protocol.countdowns(own!(Node::$name, node)),)* }
-            }
-
             fn next_merged_write(&self, me: NodeId, node: &Node) -> Option<Update> {
                 match self { $(Self::$name(protocol) => protocol.next_merged_write(me, own!(Node::$name, node)),)* }
             }
@@ -272,20 +258,12 @@ macro_rules! family {
                 match self { $(Self::$name(protocol) => protocol.ranges(me, own!(Node::$name, node), &commons.$name),)* }
             }
 
-            fn links(&self, node: &Node) -> Vec<(NodeId, bool)> {
-                match self { $(Self::$name(protocol) => protocol.links(own!(Node::$name, node)),)* }
-            }
-
             fn view(&self, node: &Node) -> View {
                 match self { $(Self::$name(protocol) => protocol.view(own!(Node::$name, node)),)* }
             }
 
             fn reporter(&self) -> &dyn Reporter<Self> {
                 self
-            }
-
-            fn answer(&self, node: &Node) -> Option<Answer> {
-                match self { $(Self::$name(protocol) => protocol.answer(own!(Node::$name, node)),)* }
             }
 
             fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
@@ -353,7 +331,7 @@ mod tests {
             named(rest.split_once(end).expect("the closing brace").0)
         };
         // `Family` does not forward these methods: none of its protocols has a fast path or replays a recording.
-        let without = ["sprint", "read_on", "written"];
+        let without = ["sprint", "recording"];
         let traits =
             [("Protocol", include_str!("../protocol/mod.rs")), ("Reporter", include_str!("../protocol/reporter.rs"))];
         for (name, source) in traits {

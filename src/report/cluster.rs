@@ -100,30 +100,6 @@ impl Leadership {
     }
 }
 
-/// The progress of an operator's command, such as a staged leave, as one node sees it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
-pub enum CommandPhase {
-    /// The node does not know of the command, or has abandoned it.
-    Absent,
-    /// The command is waiting for a commit.
-    Staged,
-    /// The command is being carried out.
-    Active,
-}
-
-/// What a node's departure is still waiting for after it has been committed, as one node sees it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct PendingLeave {
-    /// The members that have yet to agree to the leave.
-    pub members: Vec<NodeId>,
-    /// The nodes that have yet to receive data. Only the leaving node's list is used.
-    pub recipients: Vec<NodeId>,
-    /// Whether the leave is blocked by another staged change that has not been committed.
-    pub needs_commit: bool,
-}
-
 /// The text with which a node replies when it abandons a manual failover. It is a constant so that the event log can
 /// recognize it.
 pub(crate) const FAILOVER_TIMED_OUT: &str = "Manual failover timed out.";

@@ -1,10 +1,11 @@
 //! Service discovery: which node runs which service, and what a lookup finds.
 
 use crate::names::NodeId;
+use crate::time::Instant;
 use serde::Serialize;
 
 /// Describes a protocol's services. Node n runs service (n - 1) mod `count` + 1, and `inject` renews its registration.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Services {
@@ -46,4 +47,29 @@ pub struct LookupResult {
     pub critical: Vec<NodeId>,
     /// Those of `passing` that were down when the reply arrived, or are down while it travels. Set by the engine.
     pub down: Vec<NodeId>,
+}
+
+/// The correct result of a service lookup. The engine filters out the nodes that are down.
+#[derive(Clone, Debug)]
+pub struct ExpectedLookup {
+    /// All nodes that provide the service, whether they are up or not.
+    pub right: Vec<NodeId>,
+    /// When the node's lookup completed.
+    pub at: Instant,
+}
+
+/// One node's part in service discovery.
+pub trait ServiceCatalog {
+    /// Returns whether this node's catalog lists `agent` as passing rather than critical, or `None` if as neither.
+    fn is_passing(&self, agent: NodeId) -> Option<bool>;
+
+    /// Returns the agents that this node has marked critical in the catalog as its leader, oldest first.
+    fn marked_critical(&self) -> &[NodeId];
+
+    /// Returns the result of the service lookup that this node has just reported as `reply`.
+    fn lookup_result(&self, reply: &str) -> Option<LookupResult>;
+
+    /// Returns whether a client is waiting for this node to answer a query. Reads and writes listed in
+    /// [`requests`](crate::protocol::Reporter::requests) do not count.
+    fn has_pending_query(&self) -> bool;
 }

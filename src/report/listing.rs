@@ -18,12 +18,6 @@
 //!     ],
 //! );
 //! ```
-//!
-//! If a handler records no marks, a line can instead declare [`Evidence`]: observable effects from which the engine
-//! infers that the line ran. This is a heuristic, as no condition is evaluated.
-
-use crate::belief::Belief;
-use crate::names::NodeId;
 
 /// About ten lines of Python-like pseudocode for one mechanism.
 #[derive(Clone, Copy, Debug)]
@@ -73,9 +67,6 @@ pub struct Line {
     pub relation: Option<Relation>,
     /// The message kinds that the line sends.
     pub sends: &'static [&'static str],
-    /// The effects from which to infer that the line ran, for a handler that does not call `Context::mark`. The handler
-    /// call must have had all of them.
-    pub evidence: &'static [Evidence],
     /// The value to show beside the line.
     pub show: Show,
     /// Conditions on the settings. The line is dimmed unless all of them hold.
@@ -102,7 +93,6 @@ impl Line {
             is_condition: false,
             relation: None,
             sends: &[],
-            evidence: &[],
             show: Show::Auto,
             needs: &[],
             only: &[],
@@ -136,11 +126,6 @@ impl Line {
     /// Sets which events (timers, messages or commands) can run this line and the lines that follow it.
     pub const fn on(self, triggers: &'static [Trigger]) -> Self {
         Self { triggers, ..self }
-    }
-
-    /// Sets the effects of a handler call from which the engine infers that this line ran.
-    pub const fn when(self, evidence: &'static [Evidence]) -> Self {
-        Self { evidence, ..self }
     }
 
     /// Sets the value to show.
@@ -238,52 +223,12 @@ pub enum Trigger {
     Anything,
 }
 
-/// An observable effect of a handler call, which shows that a line ran. Variable names refer to a [`Variable`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Evidence {
-    /// No effect is needed: a matching trigger is enough.
-    Always,
-    /// The handler sent a message of one of these kinds.
-    Sent(&'static [&'static str]),
-    /// The handler sent no message of these kinds.
-    NotSent(&'static [&'static str]),
-    /// The incoming message carries updates.
-    HasUpdates,
-    /// The node wrote or learned an update.
-    Learned,
-    /// The node started (true) or stopped (false) spreading an update.
-    Spreading(bool),
-    /// The node changed some member's status to this one.
-    Believes(Belief),
-    /// The node changed some member's status.
-    BeliefChanged,
-    /// The handler set the timer with this ID or label.
-    Started(&'static str),
-    /// The node took over from another in a failover.
-    TookOver,
-    /// The node replied to a user.
-    Answered,
-    /// The handler changed, added or removed this variable.
-    Changed(&'static str),
-    /// The handler left this variable unchanged.
-    Unchanged(&'static str),
-    /// The handler increased this variable. A missing variable counts as 0.
-    Increased(&'static str),
-    /// This variable exists after the call.
-    Exists(&'static str),
-    /// The handler did not execute the previous line with the same indentation.
-    Otherwise,
-    /// At least one of these holds.
-    Either(&'static [Evidence]),
-}
-
 /// Selects the run-time value that the Code view shows beside a pseudocode line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Show {
-    /// The default: the messages that the line sent, the values that the handler recorded for it, or what its first
-    /// [`Evidence`] found. Failing those, a line with its own triggers shows the incoming message.
+    /// The default: the messages that the line sent, or the values that the handler recorded for it. Failing those, a
+    /// line with its own triggers shows the incoming message.
     Auto,
     /// No value.
     Nothing,
@@ -297,14 +242,6 @@ pub enum Show {
     Elapsed,
     /// The node's earliest [`Countdown`](crate::belief::Countdown), while the line waits for it.
     Countdown,
-    /// How the call changed this variable.
-    Change(&'static str),
-    /// The [`subject`](Variable::subject) node that the named variable had before the handler call.
-    Subject(&'static str),
-    /// The first variable as a share of the second: "2 of 3".
-    Share(&'static str, &'static str),
-    /// The [`subject`](Variable::subject) nodes for which the handler call changed the named variable.
-    ChangedFor(&'static str),
 }
 
 /// A test of a setting. Values are written as in scenarios.
@@ -333,29 +270,5 @@ impl Condition {
             Self::Is(_, values) => values.contains(&value),
             Self::Not(_, values) => !values.contains(&value),
         }
-    }
-}
-
-/// A number in a node's state that listings can test or show.
-#[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct Variable {
-    /// The name by which [`Evidence`] and [`Show`] refer to the variable.
-    pub name: &'static str,
-    /// The node that the variable is about, if any. A name may occur once for each subject.
-    pub subject: NodeId,
-    /// The current value.
-    pub value: f64,
-}
-
-impl Variable {
-    /// Returns a variable that is about no particular node.
-    pub fn new(name: &'static str, value: impl Into<f64>) -> Self {
-        Self::about(name, NodeId::NOBODY, value)
-    }
-
-    /// Returns a variable that is about `subject`.
-    pub fn about(name: &'static str, subject: NodeId, value: impl Into<f64>) -> Self {
-        Self { name, subject, value: value.into() }
     }
 }

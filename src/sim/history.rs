@@ -190,7 +190,7 @@ impl<P: Protocol> History<P> {
     /// Returns an error if the run is a recording of real nodes, whose commands cannot be changed.
     pub(crate) fn check_changeable(&self) -> Result<(), Problem> {
         let message = "A recording of real nodes cannot be changed. Start a new run to try something else.";
-        self.simulation.protocol().written().map_or(Ok(()), |_| Err(Problem::new("command", message)))
+        self.simulation.protocol().recording().map_or(Ok(()), |_| Err(Problem::new("command", message)))
     }
 
     /// Runs a command at the current time.

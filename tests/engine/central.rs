@@ -3,7 +3,8 @@
 use gossip_workshop::observe::recorder::Recorder;
 use gossip_workshop::observe::series::Series;
 use gossip_workshop::protocol::{Knowledge, NodeId, Protocol};
-use gossip_workshop::protocols::{central::Central, rumor::Rumor};
+use gossip_workshop::protocols::central::Central;
+use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;

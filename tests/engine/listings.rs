@@ -1,6 +1,5 @@
 //! The Code view's pseudocode listings match real runs. `src/contract/` has the checks that apply to any protocol.
 
-mod evidence;
 mod snapshots;
 
 use gossip_workshop::contract::check_conditions;
@@ -208,7 +207,6 @@ fn every_line_is_highlighted_in_some_run_and_matches_its_values() {
         }
         for listing in listings {
             let missing = listing.lines.iter().enumerate().filter(|(index, _)| !lit.contains(&(listing.id, *index)));
-            assert!(listing.lines.iter().all(|line| line.evidence.is_empty()), "{protocol}: {} guesses", listing.id);
             for trigger in listing.lines.iter().flat_map(|line| line.triggers) {
                 let is_label = matches!(trigger, Trigger::Timer(name) if default_id(name) != *name);
                 assert!(!is_label, "{protocol}: {trigger:?} must name the timer by its id");

@@ -4,7 +4,7 @@ use gossip_workshop::engine::Engine;
 use gossip_workshop::kit::content::Content;
 use gossip_workshop::observe::recorder::Recorder;
 use gossip_workshop::protocol::{NodeId, Protocol};
-use gossip_workshop::protocols::{rumor::Rumor, rumor::RumorOf};
+use gossip_workshop::protocols::rumor::{Rumor, RumorOf};
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;

@@ -3,7 +3,9 @@
 
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::lab::{Plan, Until, drive};
-use gossip_workshop::observe::{Bare, Tally, frame::Frame, recorder::Recorder};
+use gossip_workshop::observe::frame::Frame;
+use gossip_workshop::observe::recorder::Recorder;
+use gossip_workshop::observe::{Bare, Tally};
 use gossip_workshop::protocol::{Course, NodeId, Protocol};
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::registry::prepare;

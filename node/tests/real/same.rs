@@ -4,10 +4,15 @@ use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::host::{Host, Times};
 use gossip_workshop::observe::Bare;
 use gossip_workshop::protocol::{Effect, NodeId, Order, Protocol, Start};
-use gossip_workshop::protocols::{
-    anti_entropy::AntiEntropy, central::Central, heartbeat::Heartbeat, mail::Mail, program::Program, push_sum::PushSum,
-    rumor::Rumor, serf::Serf, swim::Swim,
-};
+use gossip_workshop::protocols::anti_entropy::AntiEntropy;
+use gossip_workshop::protocols::central::Central;
+use gossip_workshop::protocols::heartbeat::Heartbeat;
+use gossip_workshop::protocols::mail::Mail;
+use gossip_workshop::protocols::program::Program;
+use gossip_workshop::protocols::push_sum::PushSum;
+use gossip_workshop::protocols::rumor::Rumor;
+use gossip_workshop::protocols::serf::Serf;
+use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;

@@ -9,8 +9,7 @@ use super::product::{Key, Product, own, turns};
 use super::values::letters;
 use crate::advise::messages::{self, fill};
 use crate::advise::parse::Format;
-use crate::advise::unwrap::Program;
-use crate::advise::unwrap::{Input, Pattern, Version};
+use crate::advise::unwrap::{Input, Pattern, Program, Version};
 
 const SIGNATURE: Signature = Signature {
     program: Program { name: "consul", images: &["consul", "consul-enterprise"], commands: &["consul agent"] },

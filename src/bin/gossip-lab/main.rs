@@ -1,6 +1,7 @@
 //! The `gossip-lab` binary: the command line with the built-in protocols.
 
-use gossip_workshop::{cli, registry::Registry};
+use gossip_workshop::cli;
+use gossip_workshop::registry::Registry;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {

@@ -5,12 +5,11 @@ mod input;
 mod report;
 
 use crate::advise::{Config, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
-use crate::cli::Failure;
 use crate::cli::args::Advise;
 use crate::cli::each::{SeedResult, Shard};
-use crate::cli::limits;
 use crate::cli::output::write_json;
 use crate::cli::sweep::outcomes;
+use crate::cli::{Failure, limits};
 use crate::lab::grid::Cell;
 use crate::lab::metrics::METRICS;
 use crate::lab::{Digest, Plan};

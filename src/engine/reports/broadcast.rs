@@ -31,7 +31,7 @@ impl Reports<'_> {
                 .edges
                 .extend(nodes[..index].iter().filter_map(|&other| link(world, story, [other, node], focus, since)));
         }
-        if !world.tree_repairs().is_empty() {
+        if !world.mechanisms().tree_repairs.is_empty() {
             for message in repairs(world, story, &nodes, since.unwrap_or(world.now())) {
                 // The message's arrow replaces the lazy link that it travels on.
                 graph.edges.retain(|edge| edge.style != EdgeStyle::Dotted || !same_ends(edge, &message));
@@ -45,7 +45,7 @@ impl Reports<'_> {
     /// Returns each node's parent in the layout. A protocol that maintains a tree is laid out along the route of the
     /// origin's previous update, so that nodes keep their places while the tree breaks and heals.
     fn parents(&self, story: &Story) -> Vec<NodeId> {
-        let origin = self.present.origin().filter(|_| !self.present.tree_repairs().is_empty());
+        let origin = self.present.origin().filter(|_| !self.present.mechanisms().tree_repairs.is_empty());
         let past = origin.map(|origin| self.rewind(story.heard[origin.index()].min(self.present.now())));
         let previous = past.as_deref().filter(|past| past.origin() == origin);
         let previous = previous.and_then(|past| past.recorder().watched_story()).unwrap_or(story);
@@ -124,7 +124,7 @@ fn repairs(world: &dyn World, story: &Story, nodes: &[NodeId], since: Instant) -
     for flight in world.recorder().flights(since).filter(|flight| flight.sent < world.now()) {
         let (kind, ends) = (kinds[usize::from(flight.kind)], [flight.from, flight.to]);
         let had_update = ends.map(|end| story.heard[end.index()] <= flight.sent);
-        if world.tree_repairs().contains(&kind.name)
+        if world.mechanisms().tree_repairs.contains(&kind.name)
             && had_update[0] != had_update[1]
             && ends.iter().all(|end| nodes.contains(end) && world.truth(*end) != Truth::Crashed)
         {

@@ -155,7 +155,7 @@ impl Reports<'_> {
         };
         let (gauge, limits) = self.sample(Source::Detector { observer, subject }, self.since(query));
         let has_suspected = limits.iter().any(Option::is_some);
-        let (title, unit, label) = match world.detector() {
+        let (title, unit, label) = match world.mechanisms().detector {
             Some(Detector::Phi(_)) => {
                 (format!("How strongly node {observer} suspects node {subject}"), "φ", "threshold")
             }

@@ -32,7 +32,7 @@ impl Reports<'_> {
     /// The result is empty if there are more than `limit`, or if updates do not spread in rounds.
     pub fn latest_round(&self, limit: usize) -> Vec<RoundMessage> {
         let world = self.present;
-        let Some(interval) = world.gossip_interval() else { return Vec::new() };
+        let Some(interval) = world.mechanisms().gossip_interval else { return Vec::new() };
         let Some(story) = world.recorder().watched_story() else { return Vec::new() };
         let Some(tally) = world.tally().of(story.update) else { return Vec::new() };
         let since = earlier(world.now(), interval);

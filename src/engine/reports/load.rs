@@ -75,7 +75,7 @@ impl Reports<'_> {
     pub fn load(&self) -> Load {
         let world = self.present;
         Load {
-            hub: world.hub().map(|node| HubLoad { node, requests_per_second: request_rate(world, node) }),
+            hub: world.mechanisms().hub.map(|node| HubLoad { node, requests_per_second: request_rate(world, node) }),
             queues: has_limited_links(world).then(|| queues(world)),
         }
     }
@@ -91,7 +91,7 @@ pub(super) fn longest_wait(world: &dyn World) -> Duration {
 
 /// Counts the nodes at which a message has to wait longer than a probe waits for its ack. `None` if nodes do not probe.
 pub(super) fn late_queues(world: &dyn World) -> Option<usize> {
-    let deadline = world.probe_deadline()?;
+    let deadline = world.mechanisms().probe_deadline?;
     Some(world.nodes().filter(|node| world.link_wait(*node) > deadline).count())
 }
 
@@ -101,13 +101,13 @@ fn queues(world: &dyn World) -> LinkQueues {
     LinkQueues {
         waits: listed.map(|node| micros(world.link_wait(node))).collect(),
         longest: micros(longest_wait(world)),
-        probe_deadline: world.probe_deadline().map(micros),
+        probe_deadline: world.mechanisms().probe_deadline.map(micros),
         sample: sample_packet(world),
     }
 }
 
 fn sample_packet(world: &dyn World) -> Option<GossipPacket> {
-    let deadline = world.probe_deadline().filter(|_| world.settings().nodes <= MAX_NODES_WITH_WAITS)?;
+    let deadline = world.mechanisms().probe_deadline.filter(|_| world.settings().nodes <= MAX_NODES_WITH_WAITS)?;
     let (kinds, recorder, now) = (world.kinds(), world.recorder(), world.now());
     let period_start = now.micros() - now.micros() % SAMPLE_MICROS;
     let is_candidate = |flight: &&Flight| {

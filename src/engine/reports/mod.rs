@@ -176,15 +176,16 @@ impl<'a> Reports<'a> {
 
     fn gauges(&self) -> Vec<ReportInfo> {
         let pair = &["observer", "subject"];
-        let detector = self.present.detector().filter(|_| self.present.settings().nodes > 1).map(|kind| match kind {
-            Detector::Phi(_) => info("detector", "Suspicion level φ", pair),
-            Detector::Timeout(_) => info("detector", "Silence and timeout", pair),
-            Detector::Suspicion => info("suspicion", "Suspicion timeout", pair),
-        });
+        let detector =
+            self.present.mechanisms().detector.filter(|_| self.present.settings().nodes > 1).map(|kind| match kind {
+                Detector::Phi(_) => info("detector", "Suspicion level φ", pair),
+                Detector::Timeout(_) => info("detector", "Silence and timeout", pair),
+                Detector::Suspicion => info("suspicion", "Suspicion timeout", pair),
+            });
         let common = [info("informed", "Informed nodes", &[]), info("load", "Offered load per node", &["nodes"])];
         let error = self.present.estimate(NodeId::new(1)).map(|_| info("error", "Largest error", &[]));
         let queue = load::has_limited_links(self.present).then(|| info("queue", "Longest queue", &[]));
-        let can_be_late = queue.is_some() && self.present.probe_deadline().is_some();
+        let can_be_late = queue.is_some() && self.present.mechanisms().probe_deadline.is_some();
         let late_queues = can_be_late.then(|| info("late-queues", "Nodes whose queue makes acks late", &[]));
         error.into_iter().chain(detector).chain(common).chain(queue).chain(late_queues).collect()
     }
@@ -195,7 +196,7 @@ impl<'a> Reports<'a> {
         let has_ring = world.placement(node, key).is_some();
         let has_clocks = world.nodes().any(|node| world.copies(node, key).iter().any(|row| !row.clock.is_empty()));
         let has_merkle = world.settings().nodes > 1 && world.merkle(node, node, key).is_some();
-        let has_tree = !world.tree_repairs().is_empty();
+        let has_tree = !world.mechanisms().tree_repairs.is_empty();
         let broadcast = info("broadcast", "Broadcast tree", &[]);
         let all = [
             (has_tree, broadcast),

@@ -94,7 +94,7 @@ impl Reports<'_> {
         timers.extend(due);
         timers.sort_by(|a, b| a.end.total_cmp(&b.end));
         let mut progress = NodeProgress { timers, tallies: own.tallies, ..NodeProgress::default() };
-        match world.detector() {
+        match world.mechanisms().detector {
             Some(Detector::Suspicion) => progress.incarnation = world.member_version(node, node),
             Some(Detector::Phi(threshold)) => {
                 let phi = |peer| world.reading(node, peer).map(|reading| (reading.value_after)(Duration::ZERO));

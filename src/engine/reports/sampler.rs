@@ -172,7 +172,9 @@ impl Sampler {
         let world = &*self.world;
         let (value, limit) = match self.source {
             Source::Error => (Estimates::of(world).error, None),
-            Source::Queue => (Some(load::longest_wait(world).seconds()), world.probe_deadline().map(Duration::seconds)),
+            Source::Queue => {
+                (Some(load::longest_wait(world).seconds()), world.mechanisms().probe_deadline.map(Duration::seconds))
+            }
             Source::LateQueues => (load::late_queues(world).map(|count| count as f64), None),
             Source::Detector { .. } | Source::Load(_) => return None,
         };
@@ -269,7 +271,7 @@ impl Observation {
         let is_monitored = belief != Belief::Unknown && world.truth(observer) != Truth::Crashed;
         let reading = if is_monitored { world.reading(observer, subject) } else { None };
         let plain = Self { at, belief, reading, limit: None, ceiling: f64::MAX, suspected_at: None };
-        match world.detector() {
+        match world.mechanisms().detector {
             Some(Detector::Phi(limit)) => Self { limit: Some(limit), ceiling: limit * MAX_PHI_RATIO, ..plain },
             Some(Detector::Timeout(timeout)) => Self { limit: Some(timeout.seconds()), ..plain },
             _ if !is_monitored => plain,

@@ -44,7 +44,7 @@ impl Reports<'_> {
     /// Returns the state of the rumor, or `None` if the protocol reports no stop rule.
     pub fn spreading(&self) -> Option<Spreading> {
         let world = self.present;
-        let rule = world.stop_rule()?;
+        let rule = world.mechanisms().stop_rule?;
         let mut report = Spreading {
             send_limit: rule.send_limit,
             repair_interval: rule.repair_interval.map(|interval| interval.micros() as f64),

@@ -6,20 +6,18 @@ use super::Truth;
 use crate::belief::Countdown;
 use crate::lab::cluster::Cluster;
 use crate::lab::{Ending, Until};
-use crate::observe::Flight;
-use crate::observe::Stall;
 use crate::observe::event::Event;
 use crate::observe::recorder::Recorder;
 use crate::observe::tracer::Tracer;
+use crate::observe::{Flight, Stall};
 use crate::protocol::{Alarm, Deed, MessageKind, Needs, NodeId, Note, Update, Wire};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Services, Unavailability};
 use crate::report::{
-    CommandPhase, Direction, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave, ReplyKind, StopRule,
+    Caption, Card, Fact, Intent, Leadership, LookupResult, MembershipChanges, Merkle, Origin, Progress, Reading,
+    ReplyKind, ServiceCatalog, Unavailability,
 };
 use crate::sim;
-use crate::sim::command::Target;
-use crate::sim::command::{Selection, Timed};
+use crate::sim::command::{Selection, Target, Timed};
 use crate::sim::inspect::exchanges::ExchangeSteps;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
@@ -52,12 +50,10 @@ pub(crate) trait World: Cluster {
 
     fn kinds(&self) -> Cow<'_, [MessageKind<'_>]>;
     /// Returns the protocol-specific commands.
-    fn deeds(&self) -> Cow<'_, [Deed<'_>]>;
+    fn deeds(&self) -> &'static [Deed<'static>];
     fn captions(&self) -> &'static [Caption];
     /// Returns the protocol's pseudocode.
     fn listings(&self) -> &'static [Listing];
-    /// Returns the plural noun for an update's recipients or an election's voters, such as "servers".
-    fn noun(&self) -> &'static str;
 
     // Commands.
 
@@ -71,8 +67,6 @@ pub(crate) trait World: Cluster {
     fn intent(&self, command: &str) -> Option<Intent>;
     /// Returns what a node's `reply` to a protocol-specific command means.
     fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind;
-    /// Returns how far a staged leave or a manual failover of `subject` has progressed, as `node` sees it.
-    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase>;
     /// Returns the sender and receiver of an undelivered message that forwards a command with this purpose.
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)>;
     /// Returns whether a `drop` command may match a message.
@@ -127,33 +121,15 @@ pub(crate) trait World: Cluster {
     /// Returns an update's text, name or letter, or `None` if it has no name and was not written in this run.
     fn short_name(&self, update: Update) -> Option<String>;
     fn is_removal(&self, update: Update) -> bool;
-    /// Returns the length of a round, or `None` unless updates spread by periodic gossip.
-    fn gossip_interval(&self) -> Option<Duration>;
-    /// Returns which way updates travel when a node contacts a neighbor.
-    fn direction(&self) -> Direction;
-    /// Returns the node through which every update must pass, if there is one.
-    fn hub(&self) -> Option<NodeId>;
-    /// Returns whether nodes pass on updates that others wrote.
-    fn relays(&self) -> bool;
-    /// Returns whether a node forwards an update only while it considers the writer alive.
-    fn needs_live_writer(&self) -> bool;
-    /// Returns whether nodes send only in response to a message or a command.
-    fn is_reactive(&self) -> bool;
     /// Returns whether a node that lacks an update when spreading stops will never get it.
     fn is_silence_final(&self) -> bool;
-    fn mechanisms(&self) -> Mechanisms;
-    fn stop_rule(&self) -> Option<StopRule>;
     /// Returns how many times a node has sent each update that it holds, if the stop rule counts sends.
     fn send_counts(&self, node: NodeId) -> Vec<(Update, u32)>;
     /// Returns a node's peers in the broadcast tree, each with `true` for eager push.
     fn links(&self, node: NodeId) -> Vec<(NodeId, bool)>;
-    /// Returns the names of the message kinds that repair a broadcast tree.
-    fn tree_repairs(&self) -> &'static [&'static str];
 
     // Failure detection.
 
-    fn detector(&self) -> Option<Detector>;
-    fn probe_deadline(&self) -> Option<Duration>;
     /// Returns an estimated upper bound on the time until all nodes notice a fault.
     fn detection_time(&self) -> Duration;
     /// Returns the state of `observer`'s failure detector for `subject`.
@@ -170,17 +146,9 @@ pub(crate) trait World: Cluster {
 
     /// Returns the node through which an added node joined.
     fn contact_of(&self, node: NodeId) -> Option<NodeId>;
-    /// Returns whether the ring that `node` holds includes `member`, if nodes learn of a join by gossiping their rings.
-    fn ring_includes(&self, node: NodeId, member: NodeId) -> Option<bool>;
-    fn join_plan(&self, node: NodeId, joiner: NodeId) -> Option<JoinPlan>;
+    fn membership_changes(&self, node: NodeId) -> &dyn MembershipChanges;
     /// Returns whether `node` still considers `member` to be joining, if that keeps other nodes from joining.
     fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool;
-    /// Returns the member from which a joining node has requested data without success.
-    fn missing_source(&self, node: NodeId) -> Option<NodeId>;
-    /// Returns the nodes whose uncommitted joins hold up data transfers, if `node` plans the ring's changes.
-    fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId>;
-    /// Returns what the committed leave of `subject` is still waiting for, as `node` sees it.
-    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave>;
     /// Returns whether a node may still contact members that it has declared dead or forgotten.
     fn reconnects(&self, node: NodeId) -> bool;
     /// Returns whether a node that [`reconnects`](Self::reconnects) may contact this particular peer.
@@ -191,18 +159,12 @@ pub(crate) trait World: Cluster {
     // Stored data and clients.
 
     fn keys(&self, node: NodeId) -> Vec<String>;
-    fn services(&self) -> Option<Services>;
     /// Returns the distinct reasons for which running nodes refuse clients.
     fn unavailability(&self) -> Vec<Unavailability>;
-    fn is_passing(&self, node: NodeId, agent: NodeId) -> Option<bool>;
-    fn marked_critical(&self, node: NodeId) -> &[NodeId];
-    fn lookup_result(&self, node: NodeId, reply: &str) -> Option<LookupResult>;
+    fn catalog(&self, node: NodeId) -> Option<&dyn ServiceCatalog>;
     fn lookup_replies(&self) -> Vec<LookupResult>;
     /// Returns the Merkle tree that `node` would compare with `peer` to repair `key`.
     fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle>;
-    /// Returns whether a client is waiting for this node to answer a query other than a store's read or write.
-    #[cfg(feature = "cli")]
-    fn has_pending_query(&self, node: NodeId) -> bool;
 
     // Advancing a run.
 

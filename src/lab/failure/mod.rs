@@ -15,7 +15,8 @@ use crate::knob::Problem;
 use crate::protocol::Limit;
 use crate::settings::Setup;
 use serde::{Deserialize, Serialize};
-use std::{fmt, str::FromStr};
+use std::fmt;
+use std::str::FromStr;
 
 /// The maximum cluster size for a search. Larger clusters are reduced to this size.
 pub const MAX_SEARCH_NODES: u32 = 8;

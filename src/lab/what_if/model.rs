@@ -44,13 +44,14 @@ pub fn model<P: Protocol>(settings: Settings, mut commands: Vec<Timed>) -> Resul
     let final_settings = after_commands(&settings, &commands)?;
     let protocol = P::new(&final_settings)?;
     let reporter = protocol.reporter();
+    let mechanisms = reporter.mechanisms(&final_settings);
     let model = Model {
         trade_offs: reporter.trade_offs(),
-        rolling_restart: P::ROLLING_RESTART,
+        rolling_restart: protocol.info().rolling_restart,
         clients: reporter.clients(),
-        is_sloppy: reporter.quorums().is_some_and(|quorums| quorums.sloppy),
+        is_sloppy: mechanisms.quorums.is_some_and(|quorums| quorums.sloppy),
         silence: protocol.silence(),
-        detection: DetectionTime::of(reporter, &final_settings),
+        detection: DetectionTime::of(&mechanisms, &final_settings),
         offered: None,
         usual_nodes: 0,
         preferred_action: None,

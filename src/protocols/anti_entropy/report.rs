@@ -8,7 +8,7 @@ use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{Bytes, LostWrites, Messages, MessagesPerNode, SpreadTime};
 use crate::report::Trend::{Ranked, Rises, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Merkle, Reason, TradeOff, common};
+use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Mechanisms, Merkle, Reason, TradeOff, common};
 use crate::settings::Settings;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -39,6 +39,10 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for AntiEntropy {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms { direction: Direction::of_mode(settings.choice("mode")), ..Mechanisms::new(settings) }
+    }
+
     fn captions(&self) -> &'static [Caption] {
         const CAPTIONS: &[Caption] = &[
             Caption::spreading("Each round, every node pushes its data to a random peer.").when(&[("mode", "push")]),
@@ -70,10 +74,6 @@ impl Reporter<Self> for AntiEntropy {
 
     fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
         self.replicas.exchange.merkle(&node.table)
-    }
-
-    fn direction(&self, settings: &Settings) -> Direction {
-        Direction::of_mode(settings.choice("mode"))
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -1,6 +1,8 @@
 //! Cassandra as pseudocode, for the Code view.
 
-use crate::report::listing::{Line, Listing, Relation::Greater, Show, Trigger::*};
+use crate::report::listing::Relation::Greater;
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] =
     &[Listing::new("gossip", "Gossip", GOSSIP), Listing::new("failure", "Failure detection", FAILURE)];

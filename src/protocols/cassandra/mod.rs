@@ -212,11 +212,11 @@ impl Protocol for Cassandra {
             Group { name: "member", label: "other members" },
             Group { name: "joining", label: "joining nodes" },
         ],
+        topology: TopologyUse::Refused,
+        main_settings: knobs::MAIN_SETTINGS,
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = knobs::MAIN_SETTINGS;
-    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

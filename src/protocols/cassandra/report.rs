@@ -15,8 +15,9 @@ use crate::report::Measure::{FailedRequests, Messages, OutOfDateTime};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Mechanisms, Merkle, Placement,
-    Progress, Quorums, Reading, Reason, ReplyKind, Row, Schedule, TradeOff, Version, Victims, Wait, common,
+    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Mechanisms, MembershipChanges,
+    Merkle, Placement, Progress, Quorums, Reading, Reason, ReplyKind, Row, Schedule, TradeOff, Version, Victims, Wait,
+    common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -48,6 +49,20 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Cassandra {
+    fn membership_changes<'a>(&self, node: &'a Node) -> Option<&'a dyn MembershipChanges> {
+        Some(node)
+    }
+
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms {
+            gossip_interval: Some(super::gossip::INTERVAL),
+            detector: Some(Detector::Phi(self.config.threshold)),
+            seeds: Some(self.config.seeds().collect()),
+            quorums: Some(Quorums::new(self.config.needed(), self.config.needed(), false)),
+            ..Mechanisms::new(settings)
+        }
+    }
+
     fn facts(&self, node: &Node) -> Vec<Fact> {
         node.typed_facts()
     }
@@ -120,18 +135,6 @@ impl Reporter<Self> for Cassandra {
         peer.is_some_and(|peer| commons.pool.get(peer.values).status == super::state::Status::Boot)
     }
 
-    fn missing_source(&self, node: &Node) -> Option<NodeId> {
-        node.storage.missing_source.filter(|source| node.storage.sources.contains(source))
-    }
-
-    fn mechanisms(&self) -> Mechanisms {
-        Mechanisms { seeds: Some(self.config.seeds().collect()), ..Mechanisms::default() }
-    }
-
-    fn detector(&self) -> Option<Detector> {
-        Some(Detector::Phi(self.config.threshold))
-    }
-
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         let peer = node.peers.get(subject.index()).filter(|peer| peer.rhythm.mean().micros() > 0)?;
         Some(peer.rhythm.reading(clocks.steady, Rhythm::exponential))
@@ -178,10 +181,6 @@ impl Reporter<Self> for Cassandra {
         Some(node.storage.data.report(SHAPE, 0, &both_store))
     }
 
-    fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
-        Some(super::gossip::INTERVAL)
-    }
-
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
     }
@@ -192,10 +191,6 @@ impl Reporter<Self> for Cassandra {
 
     fn accepts_clients(&self, node: &Node) -> bool {
         self.has_client_port(node)
-    }
-
-    fn quorums(&self) -> Option<Quorums> {
-        Some(Quorums::new(self.config.needed(), self.config.needed(), false))
     }
 
     fn clients(&self) -> Option<Clients> {
@@ -215,5 +210,11 @@ impl Reporter<Self> for Cassandra {
 
     fn holding(&self, node: &Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
         Some(versioned::holding(&node.storage.data, &node.storage.hints, key, hint_for, write))
+    }
+}
+
+impl MembershipChanges for Node {
+    fn missing_source(&self) -> Option<NodeId> {
+        self.storage.missing_source.filter(|source| self.storage.sources.contains(source))
     }
 }

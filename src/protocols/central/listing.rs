@@ -1,6 +1,7 @@
 //! Polling a central server as pseudocode, for the Code view.
 
-use crate::report::listing::{Line, Listing, Trigger::*};
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing};
 
 pub const LISTINGS: &[Listing] = &[Listing::new("central", "Central server", LINES)];
 

@@ -7,9 +7,8 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{BusiestNode, Bytes, Messages, SpreadTime};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Impact, Reason, Row, TradeOff, common};
+use crate::report::{Caption, Card, Impact, Mechanisms, Reason, Row, TradeOff, common};
 use crate::settings::Settings;
-use crate::time::Duration;
 
 /// The server takes part in every exchange, so its load matters more than the cluster's total.
 const TRADE_OFFS: &[TradeOff] = &[
@@ -31,6 +30,10 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Central {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms { gossip_interval: None, hub: Some(super::MASTER), ..Mechanisms::new(settings) }
+    }
+
     fn captions(&self) -> &'static [Caption] {
         const CAPTIONS: &[Caption] = &[Caption::spreading("Writes go to node 1, and every other node polls it.")];
         CAPTIONS
@@ -43,14 +46,6 @@ impl Reporter<Self> for Central {
             Message::Unchanged => Card::titled("No updates."),
             Message::Write(told) => Card::new([Row::update(told.update)]),
         })
-    }
-
-    fn hub(&self) -> Option<NodeId> {
-        Some(super::MASTER)
-    }
-
-    fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
-        None
     }
 
     fn listings(&self) -> &'static [Listing] {

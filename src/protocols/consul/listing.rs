@@ -1,7 +1,8 @@
 //! Consul as pseudocode, for the Code view.
 
 use crate::protocols::swim::listing::{ANSWER, MEMBER_GOSSIP, PROBE, SUSPICION};
-use crate::report::listing::{Line, Listing, Show, Trigger::*};
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] =
     &[Listing::new("catalog", "Catalog", CATALOG), PROBE, ANSWER, SUSPICION, MEMBER_GOSSIP];

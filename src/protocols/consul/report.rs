@@ -5,16 +5,16 @@ use super::datacentres::Pool;
 use super::lookups::{ASK, Asked};
 use super::raft::RaftMessage;
 use super::{Commons, Consul, FORCE_LEAVE, Message, Node, listing};
-use crate::protocol::Protocol;
-use crate::protocol::{NodeId, Reporter, Update};
+use crate::belief::Countdown;
+use crate::protocol::{NodeId, Protocol, Reporter, Update};
 use crate::report::Measure::{Messages, OutageTime};
 use crate::report::Trend::{Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Caption, Card, Clocks, Detector, Fact, Impact, Item, Leadership, LookupResult, Mechanisms, Progress, Reason,
-    ReplyKind, Row, Schedule, Service, Services, TradeOff, Victims, common,
+    Cap, Caption, Card, Clocks, Detector, ExpectedLookup, Fact, Impact, Item, Leadership, LookupResult, Mechanisms,
+    Progress, Reason, ReplyKind, Row, Schedule, Service, ServiceCatalog, Services, TradeOff, Victims, common,
 };
-use crate::time::Duration;
+use crate::settings::Settings;
 use crate::topology::Topology;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -36,6 +36,46 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Consul {
+    fn catalog<'a>(&self, node: &'a Node) -> Option<&'a dyn ServiceCatalog> {
+        Some(node)
+    }
+
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        // A registration is not gossiped, so only the pools' failure detection applies.
+        let pools = Vec::from_iter(self.lans.iter().map(|lan| lan.mechanisms(settings)));
+        // The largest pool has the highest limit.
+        let largest = pools.iter().max_by_key(|pool| pool.retransmit_limit).expect("there is a datacenter");
+        Mechanisms {
+            detector: Some(Detector::Suspicion),
+            suspicion_timeout: pools[0].suspicion_timeout,
+            probe_deadline: pools[0].probe_deadline,
+            retransmit_limit: largest.retransmit_limit,
+            has_confirmations: largest.has_confirmations,
+            services: Some(Services::new(self.services, ASK.name, "ask", "found")),
+            noun: "servers",
+            ..Mechanisms::new(settings)
+        }
+    }
+
+    fn expected_lookup(&self, node: &Node) -> Option<ExpectedLookup> {
+        let found = node.found.last()?;
+        let all = self.centres.nodes(found.asked.centre).filter(|agent| self.service(*agent) == found.asked.service);
+        Some(ExpectedLookup { right: all.collect(), at: found.at })
+    }
+
+    /// Returns the suspicion countdowns of both pools. For a server in the same datacenter, only the LAN pool's counts.
+    fn countdowns(&self, node: &Node) -> Vec<Countdown> {
+        let in_pool = |pool: Pool, countdowns: Vec<Countdown>| {
+            let global = move |one: Countdown| Countdown { subject: self.global(pool, node.me, one.subject), ..one };
+            countdowns.into_iter().map(global).collect::<Vec<_>>()
+        };
+        let centre = self.centres.of(node.me);
+        let mut all = in_pool(Pool::Lan, self.lans[centre].countdowns(&node.lan));
+        let wan = node.wan.iter().flat_map(|wan| in_pool(Pool::Wan, self.wan.countdowns(wan)));
+        all.extend(wan.filter(|one| self.centres.of(one.subject) != centre));
+        all
+    }
+
     fn facts(&self, node: &Node) -> Vec<Fact> {
         let role = Self::INFO.groups[self.group(node)].label;
         let state = if node.registered { "in the catalog" } else { "not in the catalog yet" };
@@ -128,21 +168,6 @@ impl Reporter<Self> for Consul {
         self.lans[datacenter].dials(self.centres.local(me), &node.lan, &commons.lans[datacenter], peer)
     }
 
-    fn mechanisms(&self) -> Mechanisms {
-        // The largest pool has the highest limit.
-        let largest = self.lans.iter().map(|lan| lan.mechanisms()).max_by_key(|one| one.retransmit_limit);
-        // A registration is not gossiped.
-        Mechanisms { gossip_to_the_dead: None, ..largest.unwrap_or_default() }
-    }
-
-    fn probe_deadline(&self) -> Option<Duration> {
-        self.lans.first()?.probe_deadline()
-    }
-
-    fn detector(&self) -> Option<Detector> {
-        Some(Detector::Suspicion)
-    }
-
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         let mut progress = self.lans[self.centres.of(node.me)].progress(&node.lan, clocks);
         let counted = progress.tallies.iter_mut().flat_map(|tally| tally.nodes.iter_mut().chain([&mut tally.subject]));
@@ -164,31 +189,10 @@ impl Reporter<Self> for Consul {
         TRADE_OFFS
     }
 
-    fn suspicion_timeout(&self) -> Duration {
-        self.lans.first().map_or(Duration::ZERO, Reporter::suspicion_timeout)
-    }
-
     fn leadership(&self, node: &Node) -> Option<Leadership> {
         let server = node.server.as_ref()?;
         let raft = &server.raft;
         Some(Leadership::new(raft.leader, raft.voters.clone(), (raft.catalog_term, server.index)))
-    }
-
-    fn services(&self) -> Option<Services> {
-        Some(Services::new(self.services, ASK.name, "ask", "found"))
-    }
-
-    fn is_passing(&self, node: &Node, agent: NodeId) -> Option<bool> {
-        let health = node.server.as_ref()?.catalog.get(&agent)?.health;
-        (health != Health::Gone).then_some(health == Health::Passing)
-    }
-
-    fn marked_critical<'a>(&self, node: &'a Node) -> &'a [NodeId] {
-        node.server.as_ref().map_or(&[], |server| &server.marked_critical)
-    }
-
-    fn lookup_result(&self, node: &Node, reply: &str) -> Option<LookupResult> {
-        Some(node.found.iter().rfind(|found| found.in_words() == reply)?.result())
     }
 
     fn lookup_reply(&self, message: &Message) -> Option<LookupResult> {
@@ -196,17 +200,9 @@ impl Reporter<Self> for Consul {
         Some(found.result())
     }
 
-    fn has_pending_query(&self, node: &Node) -> bool {
-        node.calls.has_lookup()
-    }
-
     /// An agent replies to `force-leave` only if it does not know the member.
     fn reply_kind(&self, command: &str, _: &str) -> ReplyKind {
         if command == FORCE_LEAVE.name { ReplyKind::Refusal } else { ReplyKind::Answer }
-    }
-
-    fn noun(&self) -> &'static str {
-        "servers"
     }
 
     /// Returns whether `observer` tracks the health of `subject`: both are in one datacenter, or both are servers.
@@ -230,6 +226,25 @@ impl Reporter<Self> for Consul {
             }
         }
         Some(service)
+    }
+}
+
+impl ServiceCatalog for Node {
+    fn is_passing(&self, agent: NodeId) -> Option<bool> {
+        let health = self.server.as_ref()?.catalog.get(&agent)?.health;
+        (health != Health::Gone).then_some(health == Health::Passing)
+    }
+
+    fn marked_critical(&self) -> &[NodeId] {
+        self.server.as_ref().map_or(&[], |server| &server.marked_critical)
+    }
+
+    fn lookup_result(&self, reply: &str) -> Option<LookupResult> {
+        Some(self.found.iter().rfind(|found| found.in_words() == reply)?.result())
+    }
+
+    fn has_pending_query(&self) -> bool {
+        self.calls.has_lookup()
     }
 }
 

@@ -1,6 +1,9 @@
 //! Dynamo as pseudocode, for the Code view.
 
-use crate::report::listing::{Condition::On, Line, Listing, Relation::*, Show, Trigger::*};
+use crate::report::listing::Condition::On;
+use crate::report::listing::Relation::*;
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] = &[
     Listing::new("quorum", "Quorum", QUORUM),

@@ -32,14 +32,13 @@ mod requests;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
-use crate::kit::Merge;
 use crate::kit::hints::Hints;
 use crate::kit::quorum::Quorum;
-use crate::kit::shop;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::Store;
 use crate::kit::table::Table;
 use crate::kit::views::Views;
+use crate::kit::{Merge, shop};
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range,
@@ -169,13 +168,13 @@ impl Protocol for Dynamo {
             Group { name: "stands-in", label: "holds a hint for the cart" },
             Group { name: "other", label: "others" },
         ],
+        topology: TopologyUse::Refused,
+        main_settings: &["nodes", "n", "r", "w", "loss", "hinted-handoff", "read-repair"],
+        // With the default of 10 s, anti-entropy often repairs a restarted replica before its hint arrives.
+        preset: &[("retry-interval", "1s")],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n", "r", "w", "loss", "hinted-handoff", "read-repair"];
-    // With the default of 10 s, anti-entropy often repairs a restarted replica before its hint arrives.
-    const PRESET: &'static [(&'static str, &'static str)] = &[("retry-interval", "1s")];
-    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

@@ -4,20 +4,18 @@ use super::cart::Wish;
 use super::handover::SHAPE;
 use super::{Dynamo, Message, Node, Standing, listing};
 use crate::kit::cards::{self, StoredRows};
-use crate::kit::quorum;
 use crate::kit::ring::place;
 use crate::kit::shop::ITEMS;
 use crate::kit::table::Keys;
-use crate::kit::versioned;
 use crate::kit::views::Views;
+use crate::kit::{quorum, versioned};
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::Listing;
 use crate::report::{
-    Card, ClientRequest, Clients, Clocks, Fact, Holding, Item, Merkle, Placement, Progress, Quorums, Row, Schedule,
-    Section, TradeOff, Version, Victims, common, short_hash,
+    Card, ClientRequest, Clients, Clocks, Fact, Holding, Item, Mechanisms, Merkle, Placement, Progress, Quorums, Row,
+    Schedule, Section, TradeOff, Version, Victims, common, short_hash,
 };
 use crate::settings::Settings;
-use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::REQUEST_NODES,
@@ -37,6 +35,14 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Dynamo {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms {
+            gossip_interval: Some(settings.time("gossip-interval")),
+            quorums: Some(Quorums::new(self.config.reads, self.config.writes, self.config.hinted_handoff)),
+            ..Mechanisms::new(settings)
+        }
+    }
+
     fn facts(&self, node: &Node) -> Vec<Fact> {
         node.facts()
     }
@@ -102,20 +108,12 @@ impl Reporter<Self> for Dynamo {
         Some(node.carts.report(SHAPE, token, &self.in_range_of(token)))
     }
 
-    fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
-        Some(settings.time("gossip-interval"))
-    }
-
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
     }
 
     fn trade_offs(&self) -> &'static [TradeOff] {
         TRADE_OFFS
-    }
-
-    fn quorums(&self) -> Option<Quorums> {
-        Some(Quorums::new(self.config.reads, self.config.writes, self.config.hinted_handoff))
     }
 
     fn clients(&self) -> Option<Clients> {

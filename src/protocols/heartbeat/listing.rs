@@ -1,6 +1,8 @@
 //! All-to-all heartbeats as pseudocode, for the Code view.
 
-use crate::report::listing::{Line, Listing, Relation::Greater, Show, Trigger::*};
+use crate::report::listing::Relation::Greater;
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] = &[Listing::new("heartbeat", "All-to-all heartbeats", LINES)];
 

@@ -6,7 +6,8 @@ use crate::report::Measure::{BelievedDead, Bytes, DetectionTime, Messages};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Card, Clocks, Detector, Direction, Impact, Progress, Reading, Reason, Row, Schedule, TradeOff, Wait, common,
+    Card, Clocks, Detector, Direction, Impact, Mechanisms, Progress, Reading, Reason, Row, Schedule, TradeOff, Wait,
+    common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -34,13 +35,18 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Heartbeat {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms {
+            direction: Direction::Push,
+            relays: false,
+            detector: Some(Detector::Timeout(self.timeout)),
+            ..Mechanisms::new(settings)
+        }
+    }
+
     fn contents(&self, _: NodeId, beat: &Beat) -> Option<Card> {
         let update = Update { subject: beat.sender, version: beat.written };
         Some(Card::titled("I am alive.").with((beat.written > 0).then(|| Row::update(update))))
-    }
-
-    fn detector(&self) -> Option<Detector> {
-        Some(Detector::Timeout(self.timeout))
     }
 
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
@@ -64,16 +70,8 @@ impl Reporter<Self> for Heartbeat {
         Progress::new(waits, [])
     }
 
-    fn relays(&self) -> bool {
-        false
-    }
-
     fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
         topology.degree(subject) + 1 == topology.nodes() || topology.has_link(subject, observer)
-    }
-
-    fn direction(&self, _: &Settings) -> Direction {
-        Direction::Push
     }
 
     fn listings(&self) -> &'static [Listing] {

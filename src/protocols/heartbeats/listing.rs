@@ -1,6 +1,9 @@
 //! Gossiped heartbeats as pseudocode, for the Code view.
 
-use crate::report::listing::{Condition::*, Line, Listing, Relation::Greater, Show, Trigger::*};
+use crate::report::listing::Condition::*;
+use crate::report::listing::Relation::Greater;
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] = &[Listing::new("heartbeats", "Gossiped heartbeats", LINES)];
 

@@ -8,7 +8,7 @@ use crate::report::Measure::{DetectionTime, FalseAlarms};
 use crate::report::Trend::Varies;
 use crate::report::listing::Listing;
 use crate::report::{
-    self, Card, Clocks, Direction, Fact, Impact, Progress, Reading, Row, Schedule, TradeOff, Wait, common,
+    self, Card, Clocks, Direction, Fact, Impact, Mechanisms, Progress, Reading, Row, Schedule, TradeOff, Wait, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -26,6 +26,19 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Heartbeats {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        let detector = match self.detector {
+            Detector::Timeout(timeout) => report::Detector::Timeout(timeout),
+            Detector::Normal(threshold) | Detector::Exponential(threshold) => report::Detector::Phi(threshold),
+        };
+        Mechanisms {
+            direction: Direction::Push,
+            needs_live_writer: true,
+            detector: Some(detector),
+            ..Mechanisms::new(settings)
+        }
+    }
+
     fn facts(&self, node: &Node) -> Vec<Fact> {
         let others = node.members.iter().enumerate().filter(|(_, member)| member.heard.beats > 0).take(super::SHOWN);
         let heard: Vec<_> = others.map(|(index, member)| (NodeId::at(index), member.heard.beats)).collect();
@@ -34,10 +47,6 @@ impl Reporter<Self> for Heartbeats {
             .with_nodes(heard.iter().map(|(peer, _)| *peer))
             .with_numbers(heard.iter().map(|(_, beats)| f64::from(*beats)));
         vec![Fact::number("heartbeats", "Heartbeats", node.own.beats), peers]
-    }
-
-    fn needs_live_writer(&self) -> bool {
-        true
     }
 
     fn state(&self, node: &Node) -> Option<Card> {
@@ -63,13 +72,6 @@ impl Reporter<Self> for Heartbeats {
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
         Some(("heartbeat", node.count(member).beats))
-    }
-
-    fn detector(&self) -> Option<report::Detector> {
-        Some(match self.detector {
-            Detector::Timeout(timeout) => report::Detector::Timeout(timeout),
-            Detector::Normal(threshold) | Detector::Exponential(threshold) => report::Detector::Phi(threshold),
-        })
     }
 
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
@@ -100,10 +102,6 @@ impl Reporter<Self> for Heartbeats {
             (silence <= limit + self.interval).then(|| Wait::running(label, peer, limit, silence))
         });
         Progress::new(waits, [])
-    }
-
-    fn direction(&self, _: &Settings) -> Direction {
-        Direction::Push
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -1,6 +1,8 @@
 //! Direct mail as pseudocode, for the Code view.
 
-use crate::report::listing::{Condition::*, Line, Listing, Trigger::*};
+use crate::report::listing::Condition::*;
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing};
 
 pub const LISTINGS: &[Listing] = &[Listing::new("mail", "Direct mail", LINES)];
 

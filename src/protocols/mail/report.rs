@@ -6,9 +6,10 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{LastDelivery, Messages, Missed};
 use crate::report::Trend::{Falls, Flat, Rises, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Merkle, Reason, Schedule, TradeOff, common};
+use crate::report::{
+    Caption, Card, Direction, ExchangeStep, Impact, Mechanisms, Merkle, Reason, Schedule, TradeOff, common,
+};
 use crate::settings::Settings;
-use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     TradeOff::new("nodes", &[Impact::gain(LastDelivery, Rises).unless(Reason::Direct), Impact::cost(Messages, Rises)]),
@@ -21,6 +22,14 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Mail {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms {
+            gossip_interval: None,
+            direction: Direction::Push.with_repair(settings),
+            ..Mechanisms::new(settings)
+        }
+    }
+
     fn captions(&self) -> &'static [Caption] {
         const CAPTIONS: &[Caption] =
             &[Caption::spreading("The writer sends the update to each of its neighbors, once.")];
@@ -49,14 +58,6 @@ impl Reporter<Self> for Mail {
 
     fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
         self.replicas.exchange.merkle(&node.table)
-    }
-
-    fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
-        None
-    }
-
-    fn direction(&self, settings: &Settings) -> Direction {
-        Direction::Push.with_repair(settings)
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -119,10 +119,9 @@ impl Protocol for Program {
             MessageKind { name: "news", label: "update", shape: Shape::Push },
             MessageKind { name: "other", label: "message", shape: Shape::Request },
         ],
+        main_settings: &["nodes", "loss", "topology"],
         ..Info::PLAIN
     };
-
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "topology"];
 
     type Node = Node;
     type Message = Message;

@@ -1,20 +1,20 @@
 //! Describes a student's program for display: its global variables, and the values that it sends.
 
 use super::{Message, Node, Program, key};
-use crate::protocol::Update;
-use crate::protocol::{NodeId, Reporter};
-use crate::report::{Card, Fact, Item, Row};
+use crate::protocol::{NodeId, Reporter, Update};
+use crate::report::{Card, Fact, Item, Mechanisms, Row};
+use crate::settings::Settings;
 use small_python::Data;
 
 impl Reporter<Self> for Program {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        Mechanisms { is_reactive: self.code.is_stub("on_tick"), ..Mechanisms::new(settings) }
+    }
+
     fn facts(&self, node: &Node) -> Vec<Fact> {
         let variables = self.code.variables(&node.memory).into_iter();
         let variables = variables.map(|(name, data)| Fact::new("variable", &*name, data).with_key(&name));
         variables.chain(node.printed.iter().map(|line| Fact::new("printed", "printed", line))).collect()
-    }
-
-    fn is_reactive(&self) -> bool {
-        self.code.is_stub("on_tick")
     }
 
     fn update_name(&self, update: Update) -> Option<String> {

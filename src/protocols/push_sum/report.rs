@@ -1,8 +1,7 @@
 //! Describes push-sum for drawing.
 
 use super::{Half, Node, PushSum, listing};
-use crate::protocol::Update;
-use crate::protocol::{NodeId, Reporter};
+use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{EstimateError, EstimateTime, Messages};
 use crate::report::Trend::{Flat, Ranked, Rises};
 use crate::report::listing::Listing;

@@ -13,6 +13,7 @@ use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
 use crate::kit::views::Views;
 use crate::knob::{Kind, Knob, Problem};
+use crate::protocol;
 use crate::protocol::{
     Alarm, Belief, Context, Deed, Info, Knowledge, Known, Means, MessageKind, Needs, NodeId, Note, Order, Protocol,
     Reporter, Start, Update, View, Wire,
@@ -135,19 +136,13 @@ impl Protocol for Recorded {
         Ok(Self { recording: Rc::new(recording.into()), head, nodes: settings.nodes })
     }
 
+    fn recording(&self) -> Option<&dyn protocol::Recording> {
+        Some(self)
+    }
+
     fn messages(&self) -> Cow<'_, [MessageKind<'_>]> {
         let kinds = self.head.messages.iter();
         kinds.map(|(shape, name, label)| MessageKind { name, label, shape: *shape }).collect()
-    }
-
-    fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        // Nodes may already have looked up to `POLL_INTERVAL` ahead for events. Schedule the new lines after that, so
-        // that replaying the recording later gives the same run.
-        self.recording.borrow_mut().read(text, played + POLL_INTERVAL)
-    }
-
-    fn written(&self) -> Option<String> {
-        Some(self.recording.borrow().text().to_string())
     }
 
     fn node(&self, _: NodeId) -> Node {
@@ -255,6 +250,18 @@ impl Protocol for Recorded {
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {
         let written = commons.written.len() * size_of::<Update>();
         commons.views.size() + written + nodes.map(|node| node.known.len() * size_of::<Update>()).sum::<usize>()
+    }
+}
+
+impl protocol::Recording for Recorded {
+    fn append(&self, text: &str, played: Instant) -> Result<(), Problem> {
+        // Nodes may already have looked up to `POLL_INTERVAL` ahead for events. Schedule the new lines after that, so
+        // that replaying the recording later gives the same run.
+        self.recording.borrow_mut().read(text, played + POLL_INTERVAL)
+    }
+
+    fn text(&self) -> String {
+        self.recording.borrow().text().to_string()
     }
 }
 

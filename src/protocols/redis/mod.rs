@@ -200,11 +200,11 @@ impl Protocol for Redis {
             Group { name: "replica", label: "replicas" },
             Group { name: "spare", label: "masters without slots" },
         ],
+        topology: TopologyUse::Refused,
+        main_settings: &["nodes", "replicas", "node-timeout", "loss"],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "replicas", "node-timeout", "loss"];
-    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;

@@ -9,9 +9,10 @@ use crate::report::Measure::{BelievedDead, DetectionTime, FalseAlarms, Messages,
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Progress, Reading, Reason, ReplyKind, Row,
-    Schedule, Service, TradeOff, Unavailability, common,
+    Cap, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Mechanisms, MembershipChanges, Progress,
+    Reading, Reason, ReplyKind, Row, Schedule, Service, TradeOff, Unavailability, common,
 };
+use crate::settings::Settings;
 use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -42,6 +43,15 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Redis {
+    fn membership_changes<'a>(&self, node: &'a Node) -> Option<&'a dyn MembershipChanges> {
+        Some(node)
+    }
+
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        let timeout = Duration::from_millis(self.config.timeout.into());
+        Mechanisms { detector: Some(Detector::Timeout(timeout)), ..Mechanisms::new(settings) }
+    }
+
     fn facts(&self, node: &Node) -> Vec<Fact> {
         node.typed_facts()
     }
@@ -79,10 +89,6 @@ impl Reporter<Self> for Redis {
             Message::Stream(offset) => Card::new([Row::detail("Replication offset", offset)]),
             Message::Publish(_, update) => Card::new([Row::update(*update)]),
         })
-    }
-
-    fn detector(&self) -> Option<Detector> {
-        Some(Detector::Timeout(Duration::from_millis(self.config.timeout.into())))
     }
 
     /// Returns how long `subject` has been silent, for display. Redis counts silence only while a ping is unanswered.
@@ -132,12 +138,6 @@ impl Reporter<Self> for Redis {
         }
     }
 
-    fn command_phase(&self, node: &Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
-        let is_active =
-            node.manual_failover.is_some_and(|manual_failover| [node.me, manual_failover.with].contains(&subject));
-        (intent == Intent::Failover).then_some(if is_active { CommandPhase::Active } else { CommandPhase::Absent })
-    }
-
     fn accepts_clients(&self, node: &Node) -> bool {
         node.state.accepts
     }
@@ -166,6 +166,14 @@ impl Reporter<Self> for Redis {
             None if running.iter().any(|node| is_abandoned(node, running)) => Service::Lost(Reason::MasterReplaced),
             None => Service::Up,
         })
+    }
+}
+
+impl MembershipChanges for Node {
+    fn command_phase(&self, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        let is_active =
+            self.manual_failover.is_some_and(|manual_failover| [self.me, manual_failover.with].contains(&subject));
+        (intent == Intent::Failover).then_some(if is_active { CommandPhase::Active } else { CommandPhase::Absent })
     }
 }
 

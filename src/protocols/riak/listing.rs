@@ -1,6 +1,7 @@
 //! Riak as pseudocode, for the Code view.
 
-use crate::report::listing::{Line, Listing, Show, Trigger::*};
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] = &[
     Listing::new("broadcast", "Broadcast tree", BROADCAST),

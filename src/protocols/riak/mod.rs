@@ -45,14 +45,13 @@ mod watcher;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
-use crate::kit::Stored;
 use crate::kit::hints::Hints;
-use crate::kit::shop;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::Store;
 use crate::kit::table::Table;
 use crate::kit::version_vector::VersionVector;
 use crate::kit::views::Views;
+use crate::kit::{Stored, shop};
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, CommandId, Connection, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range,
@@ -61,7 +60,7 @@ use crate::protocol::{
 use crate::report::{Count, Fact, RequestLog};
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
-use broadcast::{Links, Trees};
+use broadcast::Trees;
 use claimant::Change;
 use knobs::Config;
 use message::{Errand, Message, Task};
@@ -169,11 +168,11 @@ impl Protocol for Riak {
             Group { name: "member", label: "other members" },
             Group { name: "moving", label: "joining or leaving nodes" },
         ],
+        topology: TopologyUse::Refused,
+        main_settings: &["nodes", "n-val", "r", "w", "loss", "handoff-outbound"],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n-val", "r", "w", "loss", "handoff-outbound"];
-    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
@@ -412,14 +411,6 @@ impl Protocol for Riak {
     fn ranges(&self, me: NodeId, node: &Node, commons: &Views<Verdict>) -> Vec<(Range, bool)> {
         let parts = node.ring.owners.parts(me, |other| other == me || commons.get(me, other).0 == Belief::Alive);
         parts.into_iter().map(|part| (part, true)).collect()
-    }
-
-    fn links(&self, node: &Node) -> Vec<(NodeId, bool)> {
-        if node.latest == NodeId::NOBODY {
-            return Vec::new();
-        }
-        let Links { eager, lazy } = node.trees.links(node.latest);
-        eager.iter().map(|to| (*to, true)).chain(lazy.iter().map(|to| (*to, false))).collect()
     }
 
     fn reporter(&self) -> &dyn Reporter<Self> {

@@ -1,6 +1,9 @@
 //! Rumor mongering as pseudocode, for the Code view.
 
-use crate::report::listing::{Condition, Condition::*, Line, Listing, Relation::AtLeast, Show, Trigger::*};
+use crate::report::listing::Condition::*;
+use crate::report::listing::Relation::AtLeast;
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Condition, Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] = &[Listing::new("rumor", "Rumor mongering", LINES).with_program(PROGRAM)];
 

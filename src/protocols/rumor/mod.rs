@@ -170,10 +170,10 @@ impl<V: Payload> Protocol for RumorOf<V> {
             repair::MESSAGES[3],
         ],
         ticks_by_clock: true,
+        main_settings: &["nodes", "fanout", "loss", "mode", "topology"],
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "fanout", "loss", "mode", "topology"];
     const CAN_ADD_NODES: bool = true;
 
     type Node = Node<V>;

@@ -1,11 +1,9 @@
 //! Describes rumor mongering for drawing.
 
 use super::{Message, Node, RumorOf, Stop, listing};
-use crate::kit::cards;
 use crate::kit::content::Payload;
-use crate::kit::repair;
 use crate::kit::table::Keys;
-use crate::kit::writes;
+use crate::kit::{cards, repair, writes};
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{BusiestNode, Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
@@ -56,6 +54,20 @@ impl<V: Payload> RumorOf<V> {
 }
 
 impl<V: Payload> Reporter<Self> for RumorOf<V> {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        // Under a connection limit, peers refuse requests, and a node may then ask others.
+        let pulls = self.mode != repair::Direction::Push && self.limit == 0;
+        let repair_interval = self.repairing.then_some(self.repair_interval);
+        Mechanisms {
+            direction: Direction::of_mode(settings.choice("mode")).with_repair(settings),
+            pull_fanout: pulls.then_some(self.fanout),
+            is_push_pull: self.mode == repair::Direction::PushPull,
+            stop_rule: (self.stop != Stop::Never)
+                .then_some(StopRule { send_limit: self.send_limit(), repair_interval }),
+            ..Mechanisms::new(settings)
+        }
+    }
+
     fn facts(&self, node: &Node<V>) -> Vec<Fact> {
         let rows = node.table.rows().iter();
         let value = writes::value_text(&node.table).map(|value| Fact::new("value", "Value", value));
@@ -64,21 +76,6 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
             Fact::number("stop-counter", &label, row.mark.count).about(row.update.subject)
         });
         value.into_iter().chain(counters).chain(self.send_facts(node)).collect()
-    }
-
-    fn mechanisms(&self) -> Mechanisms {
-        // Under a connection limit, peers refuse requests, and a node may then ask others.
-        let pulls = self.mode != repair::Direction::Push && self.limit == 0;
-        Mechanisms {
-            pull_fanout: pulls.then_some(self.fanout),
-            is_push_pull: self.mode == repair::Direction::PushPull,
-            ..Mechanisms::default()
-        }
-    }
-
-    fn stop_rule(&self) -> Option<StopRule> {
-        let repair_interval = self.repairing.then_some(self.repair_interval);
-        (self.stop != Stop::Never).then_some(StopRule { send_limit: self.send_limit(), repair_interval })
     }
 
     fn send_counts(&self, node: &Node<V>) -> Vec<(Update, u32)> {
@@ -137,10 +134,6 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
 
     fn merkle(&self, node: &Node<V>, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
         self.repair.merkle(&node.table)
-    }
-
-    fn direction(&self, settings: &Settings) -> Direction {
-        Direction::of_mode(settings.choice("mode")).with_repair(settings)
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -3,13 +3,13 @@
 use super::members::{Kind, Status};
 use super::packets::Above;
 use super::{Commons, Node, Packet, Serf};
+use crate::belief::Countdown;
 use crate::protocol::{NodeId, Reporter};
 use crate::protocols::swim::listing;
 use crate::protocols::swim::report::DETECTOR;
 use crate::report::listing::Listing;
-use crate::report::{Card, Clocks, Detector, Fact, Mechanisms, Progress, Row, TradeOff, common};
+use crate::report::{Card, Clocks, Fact, Mechanisms, Progress, Row, TradeOff, common};
 use crate::settings::Settings;
-use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_NODES,
@@ -27,6 +27,14 @@ const TRADE_OFFS: &[TradeOff] = &[
 ];
 
 impl Reporter<Self> for Serf {
+    fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+        self.swim.mechanisms(settings)
+    }
+
+    fn countdowns(&self, node: &Node) -> Vec<Countdown> {
+        self.swim.countdowns(&node.member)
+    }
+
     fn facts(&self, node: &Node) -> Vec<Fact> {
         let (membership, events) = (node.clock.time(), node.event_clock.time());
         let clocks = Fact::new("lamport-clocks", "Lamport clocks", format!("membership {membership}, events {events}"));
@@ -61,18 +69,6 @@ impl Reporter<Self> for Serf {
         self.swim.liveness_counter(me, &node.member, &commons.standings, member)
     }
 
-    fn mechanisms(&self) -> Mechanisms {
-        self.swim.mechanisms()
-    }
-
-    fn probe_deadline(&self) -> Option<Duration> {
-        self.swim.probe_deadline()
-    }
-
-    fn detector(&self) -> Option<Detector> {
-        Some(Detector::Suspicion)
-    }
-
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         self.swim.progress(&node.member, clocks)
     }
@@ -84,20 +80,12 @@ impl Reporter<Self> for Serf {
         has_failed || self.swim.dials(me, &node.member, &commons.standings, peer)
     }
 
-    fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
-        self.swim.gossip_interval(settings)
-    }
-
     fn listings(&self) -> &'static [Listing] {
         listing::SERF_LISTINGS
     }
 
     fn trade_offs(&self) -> &'static [TradeOff] {
         TRADE_OFFS
-    }
-
-    fn suspicion_timeout(&self) -> Duration {
-        self.swim.suspicion_timeout()
     }
 }
 

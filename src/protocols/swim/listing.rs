@@ -1,6 +1,9 @@
 //! SWIM as pseudocode, for the Code view. Serf and Consul share these listings.
 
-use crate::report::listing::{Condition, Condition::*, Line, Listing, Relation::AtLeast, Show, Trigger::*};
+use crate::report::listing::Condition::*;
+use crate::report::listing::Relation::AtLeast;
+use crate::report::listing::Trigger::*;
+use crate::report::listing::{Condition, Line, Listing, Show};
 
 pub const LISTINGS: &[Listing] =
     &[PROBE, ANSWER, SUSPICION, Listing::new("gossip", "Gossip", &gossip("    if news is a newer update:", "update"))];

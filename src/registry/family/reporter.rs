@@ -3,6 +3,10 @@
 macro_rules! forward_reporter {
     ($($name:ident: $protocol:ty,)*) => {
         impl Reporter<Self> for Family {
+            fn mechanisms(&self, settings: &Settings) -> Mechanisms {
+                match self { $(Self::$name(one) => one.reporter().mechanisms(settings),)* }
+            }
+
             fn state(&self, node: &Node) -> Option<Card> {
                 match self { $(Self::$name(one) => one.reporter().state(own!(Node::$name, node)),)* }
             }
@@ -41,10 +45,6 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().captions(),)* }
             }
 
-            fn detector(&self) -> Option<Detector> {
-                match self { $(Self::$name(one) => one.reporter().detector(),)* }
-            }
-
             fn heartbeat_age(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
                 match self {
                     $(Self::$name(one) => one.reporter().heartbeat_age(own!(Node::$name, node), subject, clocks),)*
@@ -61,6 +61,26 @@ macro_rules! forward_reporter {
 
             fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
                 match self { $(Self::$name(one) => one.reporter().progress(own!(Node::$name, node), clocks),)* }
+            }
+
+            fn countdowns(&self, node: &Node) -> Vec<Countdown> {
+                match self { $(Self::$name(one) => one.reporter().countdowns(own!(Node::$name, node)),)* }
+            }
+
+            fn links(&self, node: &Node) -> Vec<(NodeId, bool)> {
+                match self { $(Self::$name(one) => one.reporter().links(own!(Node::$name, node)),)* }
+            }
+
+            fn expected_lookup(&self, node: &Node) -> Option<ExpectedLookup> {
+                match self { $(Self::$name(one) => one.reporter().expected_lookup(own!(Node::$name, node)),)* }
+            }
+
+            fn catalog<'a>(&self, node: &'a Node) -> Option<&'a dyn ServiceCatalog> {
+                match self { $(Self::$name(one) => one.reporter().catalog(own!(Node::$name, node)),)* }
+            }
+
+            fn membership_changes<'a>(&self, node: &'a Node) -> Option<&'a dyn MembershipChanges> {
+                match self { $(Self::$name(one) => one.reporter().membership_changes(own!(Node::$name, node)),)* }
             }
 
             fn keys(&self, node: &Node) -> Vec<String> {
@@ -91,18 +111,6 @@ macro_rules! forward_reporter {
                 }
             }
 
-            fn mechanisms(&self) -> Mechanisms {
-                match self { $(Self::$name(one) => one.reporter().mechanisms(),)* }
-            }
-
-            fn join_plan(&self, node: &Node, joiner: NodeId) -> Option<JoinPlan> {
-                match self { $(Self::$name(one) => one.reporter().join_plan(own!(Node::$name, node), joiner),)* }
-            }
-
-            fn stop_rule(&self) -> Option<StopRule> {
-                match self { $(Self::$name(one) => one.reporter().stop_rule(),)* }
-            }
-
             fn send_counts(&self, node: &Node) -> Vec<(Update, u32)> {
                 match self { $(Self::$name(one) => one.reporter().send_counts(own!(Node::$name, node)),)* }
             }
@@ -120,18 +128,8 @@ macro_rules! forward_reporter {
                 }
             }
 
-            fn tree_repairs(&self) -> &'static [&'static str] {
-                match self { $(Self::$name(one) => one.reporter().tree_repairs(),)* }
-            }
-
             fn listings(&self) -> &'static [Listing] {
                 match self { $(Self::$name(one) => one.reporter().listings(),)* }
-            }
-
-            fn variables(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<Variable> {
-                match self {
-                    $(Self::$name(one) => one.reporter().variables(me, own!(Node::$name, node), &commons.$name),)*
-                }
             }
 
             fn trade_offs(&self) -> &'static [TradeOff] {
@@ -140,10 +138,6 @@ macro_rules! forward_reporter {
 
             fn retains(&self, node: &Node, write: Update) -> Option<bool> {
                 match self { $(Self::$name(one) => one.reporter().retains(own!(Node::$name, node), write),)* }
-            }
-
-            fn suspicion_timeout(&self) -> Duration {
-                match self { $(Self::$name(one) => one.reporter().suspicion_timeout(),)* }
             }
 
             fn service(&self, running: &[&Node]) -> Option<Service> {
@@ -166,60 +160,12 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().leadership(own!(Node::$name, node)),)* }
             }
 
-            fn noun(&self) -> &'static str {
-                match self { $(Self::$name(one) => one.reporter().noun(),)* }
-            }
-
-            fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
-                match self { $(Self::$name(one) => one.reporter().gossip_interval(settings),)* }
-            }
-
-            fn relays(&self) -> bool {
-                match self { $(Self::$name(one) => one.reporter().relays(),)* }
-            }
-
-            fn needs_live_writer(&self) -> bool {
-                match self { $(Self::$name(one) => one.reporter().needs_live_writer(),)* }
-            }
-
-            fn direction(&self, settings: &Settings) -> crate::report::Direction {
-                match self { $(Self::$name(one) => one.reporter().direction(settings),)* }
-            }
-
-            fn probe_deadline(&self) -> Option<Duration> {
-                match self { $(Self::$name(one) => one.reporter().probe_deadline(),)* }
-            }
-
-            fn services(&self) -> Option<Services> {
-                match self { $(Self::$name(one) => one.reporter().services(),)* }
-            }
-
-            fn lookup_result(&self, node: &Node, reply: &str) -> Option<LookupResult> {
-                match self { $(Self::$name(one) => one.reporter().lookup_result(own!(Node::$name, node), reply),)* }
-            }
-
-            fn is_passing(&self, node: &Node, agent: NodeId) -> Option<bool> {
-                match self { $(Self::$name(one) => one.reporter().is_passing(own!(Node::$name, node), agent),)* }
-            }
-
-            fn marked_critical<'a>(&self, node: &'a Node) -> &'a [NodeId] {
-                match self { $(Self::$name(one) => one.reporter().marked_critical(own!(Node::$name, node)),)* }
-            }
-
             fn lookup_reply(&self, message: &Message) -> Option<LookupResult> {
                 match self { $(Self::$name(one) => one.reporter().lookup_reply(own!(Message::$name, message)),)* }
             }
 
-            fn hub(&self) -> Option<NodeId> {
-                match self { $(Self::$name(one) => one.reporter().hub(),)* }
-            }
-
             fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
                 match self { $(Self::$name(one) => one.reporter().monitors(observer, subject, topology),)* }
-            }
-
-            fn has_pending_query(&self, node: &Node) -> bool {
-                match self { $(Self::$name(one) => one.reporter().has_pending_query(own!(Node::$name, node)),)* }
             }
 
             fn reconnects(&self, node: &Node) -> bool {
@@ -245,20 +191,8 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().intent(command),)* }
             }
 
-            fn command_phase(&self, node: &Node, what: Intent, of: NodeId) -> Option<CommandPhase> {
-                match self { $(Self::$name(one) => one.reporter().command_phase(own!(Node::$name, node), what, of),)* }
-            }
-
-            fn pending_leave(&self, node: &Node, of: NodeId) -> Option<PendingLeave> {
-                match self { $(Self::$name(one) => one.reporter().pending_leave(own!(Node::$name, node), of),)* }
-            }
-
             fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
                 match self { $(Self::$name(one) => one.reporter().reply_kind(command, reply),)* }
-            }
-
-            fn ring_includes(&self, node: &Node, member: NodeId) -> Option<bool> {
-                match self { $(Self::$name(one) => one.reporter().ring_includes(own!(Node::$name, node), member),)* }
             }
 
             fn lists_as_joining(&self, node: &Node, commons: &Commons, member: NodeId) -> bool {
@@ -269,24 +203,8 @@ macro_rules! forward_reporter {
                 }
             }
 
-            fn missing_source(&self, node: &Node) -> Option<NodeId> {
-                match self { $(Self::$name(one) => one.reporter().missing_source(own!(Node::$name, node)),)* }
-            }
-
-            fn transfer_blockers(&self, node: &Node) -> Vec<NodeId> {
-                match self { $(Self::$name(one) => one.reporter().transfer_blockers(own!(Node::$name, node)),)* }
-            }
-
             fn forwards(&self, message: &Message) -> Option<Intent> {
                 match self { $(Self::$name(one) => one.reporter().forwards(own!(Message::$name, message)),)* }
-            }
-
-            fn is_reactive(&self) -> bool {
-                match self { $(Self::$name(one) => one.reporter().is_reactive(),)* }
-            }
-
-            fn quorums(&self) -> Option<Quorums> {
-                match self { $(Self::$name(one) => one.reporter().quorums(),)* }
             }
 
             fn clients(&self) -> Option<Clients> {

@@ -155,10 +155,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 /// Returns an error if the protocol does not support the command, if the command names a node, zone, setting or value
 /// that does not exist, or if it has no meaning under the run's clock.
 pub fn check<P: Protocol>(protocol: &P, settings: &Settings, command: &Command) -> Result<(), Problem> {
-    if is_add_node(command) && protocol.written().is_some() {
+    if is_add_node(command) && protocol.recording().is_some() {
         return Err(growth::refusal("these are real nodes, and only a simulated cluster can grow on command"));
     }
-    let (deeds, messages) = (&protocol.deeds(), &protocol.messages());
+    let (deeds, messages) = (protocol.info().deeds, &protocol.messages());
     let can_add_nodes = protocol.can_add_nodes();
     check_command(
         &Vocabulary { deeds, messages, can_add_nodes, check: &|order| protocol.check(order) },

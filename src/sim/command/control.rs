@@ -14,7 +14,6 @@ use crate::sim::network::Network;
 use crate::sim::paused::Instruction;
 use crate::sim::{Cause, Piece, RareEvent, Simulation};
 use crate::time::Instant;
-use std::borrow::Cow;
 use std::rc::Rc;
 
 /// A simulation with the types of its protocol and observer erased.
@@ -23,7 +22,7 @@ pub(in crate::sim) trait Control {
     fn settings(&self) -> &Settings;
     fn acted(&self) -> usize;
     fn is_up(&self, node: NodeId) -> bool;
-    fn deeds(&self) -> Cow<'_, [Deed<'_>]>;
+    fn deeds(&self) -> &'static [Deed<'static>];
     fn network(&mut self) -> &mut Network;
     fn start(&mut self, node: NodeId, how: Start);
     fn add_node(&mut self, contact: Option<NodeId>);
@@ -59,8 +58,8 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         self.is_up(node)
     }
 
-    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
-        self.protocol.deeds()
+    fn deeds(&self) -> &'static [Deed<'static>] {
+        self.protocol.info().deeds
     }
 
     fn network(&mut self) -> &mut Network {
@@ -137,6 +136,7 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         let Ok(protocol) = turned else { return };
         let before = std::mem::replace(&mut self.protocol, protocol);
         self.settings = settings;
+        self.mechanisms.take();
         self.network.configure(&self.settings);
         match &mut self.machines {
             Some(machines) => machines.configure(&self.settings),

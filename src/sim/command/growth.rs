@@ -124,6 +124,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let settings = self.settings.with_added(self.settings.added + 1);
         self.protocol = resized(&self.protocol, &settings)?;
         self.settings = settings;
+        self.mechanisms.take();
         let node = NodeId::new(self.settings.nodes);
         self.nodes.push(Host::new(node, self.settings.seed.into(), false, self.protocol.wiped(node)));
         self.protocol.grow(&mut self.nodes.iter_mut().map(|host| &mut host.state), &mut self.commons);

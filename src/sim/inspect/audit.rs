@@ -16,6 +16,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns a description of the first total that differs from its recount.
     pub fn audit(&self) -> Result<(), String> {
         self.audit_messages()?;
+        if *self.mechanisms() != self.protocol.reporter().mechanisms(&self.settings) {
+            return Err("the cached mechanisms are out of date".into());
+        }
         let up = || self.ids().filter(|node| self.is_up(*node));
         same("nodes up", u64::from(self.tally.up), up().count() as u64)?;
         let spreading = up().map(|node| u64::from(self.protocol.spreading(self.node(node)))).sum();

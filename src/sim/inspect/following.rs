@@ -6,7 +6,6 @@ use crate::observe::call::{Call, Envelope, Input};
 use crate::observe::follower::Follower;
 use crate::observe::tracer::{Filter, Topic, Tracer};
 use crate::protocol::{Effect, NodeId, Protocol, Update};
-use crate::report::listing::Variable;
 use crate::sim::Simulation;
 
 /// The number of recent updates to search for in a message.
@@ -17,13 +16,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// one, the simulator skips the delivery of redundant messages.
     pub(crate) fn start_following(&mut self, node: NodeId) {
         self.start_trace(Filter { topic: Topic::Everything, nodes: vec![node], capacity: 1 });
-        let (life, variables) = if self.has_node(node) { (self.life(node), self.variables(node)) } else { (0, vec![]) };
-        let follower = Follower::new(node, life, self.protocol.reporter().listings(), variables);
+        let life = if self.has_node(node) { self.life(node) } else { 0 };
+        let follower = Follower::new(node, life, self.protocol.reporter().listings());
         self.trace(|tracer, _| tracer.follower = Some(follower));
-    }
-
-    fn variables(&self, node: NodeId) -> Vec<Variable> {
-        if self.is_up(node) { self.protocol.reporter().variables(node, self.node(node), &self.commons) } else { vec![] }
     }
 
     /// Reports the handler call that just ran at `node` to the Code view's [`Follower`]. Call this before the call's
@@ -35,7 +30,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             .take()
             .unwrap_or_else(|| tracer.input(&|slot, from| self.envelope(from, &self.messages[slot as usize].message)));
         let marks = std::mem::take(&mut follower.marks);
-        let mut call = Call { input, marks, after: self.variables(node), ..Call::default() };
+        let mut call = Call { input, marks, ..Call::default() };
         for effect in &self.effects {
             match effect {
                 Effect::Send(to, message) => call.sent.push(self.envelope(*to, message)),
@@ -43,12 +38,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                     call.sent.extend(call.sent.last().map(|last| Envelope { peer: *to, ..last.clone() }))
                 }
                 Effect::Timer(_, timer) => call.timers.push(self.protocol.alarm(*timer).says.into_owned()),
-                Effect::Note(note) => call.notes.push(*note),
-                Effect::Say(_) => call.has_answered = true,
-                Effect::Tick(..) | Effect::Quit | Effect::Fault(_) => {}
+                Effect::Note(_) | Effect::Say(_) | Effect::Tick(..) | Effect::Quit | Effect::Fault(_) => {}
             }
         }
-        follower.called(self.now, self.life(node), call, &self.settings, &|update| self.bare_name(update));
+        follower.called(self.now, self.life(node), &call, &self.settings, &|update| self.bare_name(update));
         tracer.follower = Some(follower);
     }
 
@@ -72,7 +65,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let carries = |update| wire.tells && self.protocol.carries(message, update);
         let latest = latest_carried(&self.pending_writes(), self.tally.order(), &carries);
         let kind = self.protocol.messages()[usize::from(wire.kind)].name.into();
-        Envelope { peer, kind, has_updates: wire.tells, latest }
+        Envelope { peer, kind, latest }
     }
 
     /// Returns an update's value without quotation marks, or else its writer and version.

@@ -117,7 +117,7 @@ impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
 
     fn excessive_phi(&self, node: NodeId, subject: NodeId) -> Option<Phi> {
         let reporter = self.protocol.reporter();
-        let Detector::Phi(threshold) = reporter.detector().filter(|_| self.is_up(node))? else { return None };
+        let Detector::Phi(threshold) = self.mechanisms().detector.filter(|_| self.is_up(node))? else { return None };
         let phi = (reporter.reading(self.node(node), subject, self.clocks(node))?.value_after)(Duration::ZERO);
         (phi >= threshold).then_some((phi, threshold))
     }
@@ -136,7 +136,7 @@ impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
     }
 
     fn recorded_shapes(&self) -> Option<Vec<Shape>> {
-        self.protocol.written().map(|_| self.protocol.messages().iter().map(|kind| kind.shape).collect())
+        self.protocol.recording().map(|_| self.protocol.messages().iter().map(|kind| kind.shape).collect())
     }
 
     fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin> {

@@ -4,7 +4,8 @@
 //! collection. While messages pile up at a partition, that can take as long as the simulation itself.
 
 use std::arch::wasm32::memory_size;
-use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::Relaxed;
 
 const PAGE_BYTES: usize = 64 << 10;
 const MAX_HEADROOM_PAGES: usize = 64;

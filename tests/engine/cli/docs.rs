@@ -1,9 +1,8 @@
 //! The manual's commands, scenarios and node limits are current.
 
 use super::Lab;
-use gossip_workshop::catalog;
-use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
+use gossip_workshop::{catalog, registry};
 
 const LAB: &str = include_str!("../../../docs/lab.md");
 const WHAT_IF: &str = include_str!("../../../docs/what-if.md");

@@ -141,6 +141,6 @@ fn each_protocol_declares_what_it_does_with_a_topology() {
             line if line == digest("mesh") => panic!("{} accepts a topology and ignores it", entry.info.name),
             _ => TopologyUse::Used,
         };
-        assert_eq!(entry.topology, found, "{}", entry.info.name);
+        assert_eq!(entry.info.topology, found, "{}", entry.info.name);
     }
 }

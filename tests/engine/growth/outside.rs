@@ -1,9 +1,11 @@
 //! A protocol from outside the crate must opt in to `add-node`.
 
 use super::{at, setup};
+use gossip_workshop::fingerprint::Fingerprint;
+use gossip_workshop::knob::Problem;
 use gossip_workshop::protocol::*;
 use gossip_workshop::registry::{self, Entry, Registry};
-use gossip_workshop::{fingerprint::Fingerprint, knob::Problem, settings::Settings};
+use gossip_workshop::settings::Settings;
 use std::convert::Infallible;
 
 /// Defines a protocol in which a joining node greets its contact, and each node remembers who greeted it.

@@ -132,7 +132,7 @@ fn comparing_five_servers_with_three_suggests_two_crashes() {
 fn every_offer_is_valid_at_any_size_and_leaves_nothing_more_to_offer() {
     let registry = Registry::builtin();
     for entry in registry.entries().iter().filter(|entry| entry.info.name != "program") {
-        for knob in entry.knobs().iter().filter(|knob| entry.main_settings.contains(&knob.name)) {
+        for knob in entry.knobs().iter().filter(|knob| entry.info.main_settings.contains(&knob.name)) {
             let values =
                 ["0", "1", "5", "2s", "60s", "true", "false", "all", "none", "wan", "plain", "merkle", "union", "30%"];
             for (nodes, value) in

@@ -176,7 +176,7 @@ fn every_setting_does_what_is_expected_of_it() {
 #[test]
 fn the_table_has_every_main_setting() {
     for entry in Registry::builtin().entries().iter().filter(|entry| entry.info.name != "program") {
-        for setting in entry.main_settings {
+        for setting in entry.info.main_settings {
             let mut changes = TABLE.iter().filter(|row| row.0 == entry.info.name).map(|row| row.1);
             assert!(changes.any(|change| change.starts_with(&format!("{setting}="))), "{} {setting}", entry.info.name);
         }

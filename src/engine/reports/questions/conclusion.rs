@@ -139,7 +139,9 @@ fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
     loop {
         let questions = Timeline::of(world).report(world).questions;
         let is_due = world.now() < horizon && world.acted() == world.commands().len();
-        let next = match world.nodes().any(|node| world.is_running(node) && world.has_pending_query(node)) {
+        let next = match world.nodes().any(|node| {
+            world.is_running(node) && world.catalog(node).is_some_and(|catalog| catalog.has_pending_query())
+        }) {
             true => Some(world.now() + world.interval()),
             false => questions.first().and_then(|latest| next_look(world, latest)),
         };

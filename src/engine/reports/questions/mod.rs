@@ -48,13 +48,12 @@ pub use narrative::{
 };
 pub(super) use narrative::{PausedReplay, Replay};
 pub use report::{
-    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, Lookup,
-    LookupMessage, MessageCount, Mistakes, Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind,
-    QuestionLink, QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions, Relapse, Reply,
-    RollingProgress, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreRing, StoreView, StoreWrite,
-    Trigger, UnusedLink, Waiting,
+    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, JoinCommit,
+    Lookup, LookupMessage, MergedWrite, MergedWrites, MessageCount, Mistakes, Newcomer, NodeAnswer, OutageCause,
+    QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions,
+    Relapse, Reply, RollingProgress, Rule, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreRing,
+    StoreView, StoreWrite, Trigger, UnusedLink, Waiting,
 };
-pub use report::{JoinCommit, MergedWrite, MergedWrites, Rule};
 pub use story::{
     LossCause, NodeRole, NodeSet, RefusalCause, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine,
     StoryResult, Takeover,

@@ -150,7 +150,7 @@ impl Timeline {
             leaders,
             followers,
             unavailability: world.unavailability(),
-            services: world.services(),
+            services: world.mechanisms().services,
             lookup: self.story.lookup(world),
             rolling: self.story.rolling(world),
             ring: ring::describe(world),

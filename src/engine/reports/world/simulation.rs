@@ -4,21 +4,17 @@ use super::{SendVisitor, Sent, World};
 use crate::belief::Countdown;
 use crate::engine::reports::Truth;
 use crate::lab::{self, DetectionTime, Ending, Until};
-use crate::observe::Stall;
 use crate::observe::event::Event;
 use crate::observe::tracer::Tracer;
-use crate::observe::{Observer, Tally};
+use crate::observe::{Observer, Stall, Tally};
 use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View};
 use crate::report::listing::Listing;
 use crate::report::{
-    Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Row, Services, Unavailability,
-};
-use crate::report::{
-    CommandPhase, Direction, Intent, JoinPlan, Leadership, Mechanisms, Origin, PendingLeave, ReplyKind, StopRule,
+    Caption, Card, Fact, Intent, Leadership, LookupResult, MembershipChanges, Merkle, Origin, Progress, Reading,
+    ReplyKind, Row, ServiceCatalog, Unavailability,
 };
 use crate::sim::Simulation;
-use crate::sim::command::Target;
-use crate::sim::command::{Selection, Timed};
+use crate::sim::command::{Selection, Target, Timed};
 use crate::sim::inspect::exchanges::ExchangeSteps;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
@@ -33,8 +29,8 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().messages()
     }
 
-    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
-        self.protocol().deeds()
+    fn deeds(&self) -> &'static [Deed<'static>] {
+        self.protocol().info().deeds
     }
 
     fn captions(&self) -> &'static [Caption] {
@@ -43,10 +39,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn listings(&self) -> &'static [Listing] {
         self.protocol().reporter().listings()
-    }
-
-    fn noun(&self) -> &'static str {
-        self.protocol().reporter().noun()
     }
 
     // Commands.
@@ -69,10 +61,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
         self.protocol().reporter().reply_kind(command, reply)
-    }
-
-    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
-        self.protocol().reporter().command_phase(self.node(node), intent, subject)
     }
 
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)> {
@@ -183,40 +171,8 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.is_removal(update)
     }
 
-    fn gossip_interval(&self) -> Option<Duration> {
-        self.protocol().reporter().gossip_interval(self.settings())
-    }
-
-    fn direction(&self) -> Direction {
-        self.protocol().reporter().direction(self.settings())
-    }
-
-    fn hub(&self) -> Option<NodeId> {
-        self.protocol().reporter().hub()
-    }
-
-    fn relays(&self) -> bool {
-        self.protocol().reporter().relays()
-    }
-
-    fn needs_live_writer(&self) -> bool {
-        self.protocol().reporter().needs_live_writer()
-    }
-
-    fn is_reactive(&self) -> bool {
-        self.protocol().reporter().is_reactive()
-    }
-
     fn is_silence_final(&self) -> bool {
         self.protocol().silence().is_final
-    }
-
-    fn mechanisms(&self) -> Mechanisms {
-        self.protocol().reporter().mechanisms()
-    }
-
-    fn stop_rule(&self) -> Option<StopRule> {
-        self.protocol().reporter().stop_rule()
     }
 
     fn send_counts(&self, node: NodeId) -> Vec<(Update, u32)> {
@@ -227,22 +183,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.links(node)
     }
 
-    fn tree_repairs(&self) -> &'static [&'static str] {
-        self.protocol().reporter().tree_repairs()
-    }
-
     // Failure detection.
 
-    fn detector(&self) -> Option<Detector> {
-        self.protocol().reporter().detector()
-    }
-
-    fn probe_deadline(&self) -> Option<Duration> {
-        self.protocol().reporter().probe_deadline()
-    }
-
     fn detection_time(&self) -> Duration {
-        DetectionTime::of(self.protocol().reporter(), self.settings()).all
+        DetectionTime::of(self.mechanisms(), self.settings()).all
     }
 
     fn heartbeat_age(&self, observer: NodeId, subject: NodeId) -> Option<Duration> {
@@ -274,28 +218,12 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.contact_of(node)
     }
 
-    fn ring_includes(&self, node: NodeId, member: NodeId) -> Option<bool> {
-        self.protocol().reporter().ring_includes(self.node(node), member)
-    }
-
-    fn join_plan(&self, node: NodeId, joiner: NodeId) -> Option<JoinPlan> {
-        self.protocol().reporter().join_plan(self.node(node), joiner)
+    fn membership_changes(&self, node: NodeId) -> &dyn MembershipChanges {
+        self.protocol().reporter().membership_changes(self.node(node)).unwrap_or(&())
     }
 
     fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool {
         self.protocol().reporter().lists_as_joining(self.node(node), self.commons(), member)
-    }
-
-    fn missing_source(&self, node: NodeId) -> Option<NodeId> {
-        self.protocol().reporter().missing_source(self.node(node))
-    }
-
-    fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId> {
-        self.protocol().reporter().transfer_blockers(self.node(node))
-    }
-
-    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave> {
-        self.protocol().reporter().pending_leave(self.node(node), subject)
     }
 
     fn reconnects(&self, node: NodeId) -> bool {
@@ -333,20 +261,8 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         reasons
     }
 
-    fn services(&self) -> Option<Services> {
-        self.protocol().reporter().services()
-    }
-
-    fn is_passing(&self, node: NodeId, agent: NodeId) -> Option<bool> {
-        self.protocol().reporter().is_passing(self.node(node), agent)
-    }
-
-    fn marked_critical(&self, node: NodeId) -> &[NodeId] {
-        self.protocol().reporter().marked_critical(self.node(node))
-    }
-
-    fn lookup_result(&self, node: NodeId, reply: &str) -> Option<LookupResult> {
-        self.protocol().reporter().lookup_result(self.node(node), reply)
+    fn catalog(&self, node: NodeId) -> Option<&dyn ServiceCatalog> {
+        self.protocol().reporter().catalog(self.node(node))
     }
 
     fn lookup_replies(&self) -> Vec<LookupResult> {
@@ -355,11 +271,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle> {
         self.protocol().reporter().merkle(self.node(node), self.commons(), peer, key)
-    }
-
-    #[cfg(feature = "cli")]
-    fn has_pending_query(&self, node: NodeId) -> bool {
-        self.protocol().reporter().has_pending_query(self.node(node))
     }
 
     // Advancing a run.

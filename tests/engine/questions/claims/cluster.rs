@@ -124,7 +124,8 @@ impl Cluster {
             Simulation::new(settings, commands).unwrap()
         });
         run.advance(self.run.now(), u64::MAX);
-        run.protocol().reporter().ring_includes(run.node(NodeId::new(node)), member) == Some(true)
+        let changes = run.protocol().reporter().membership_changes(run.node(NodeId::new(node)));
+        changes.and_then(|changes| changes.ring_includes(member)) == Some(true)
     }
 
     /// Returns the (sender, receiver) pairs that no partition or cut link separates.

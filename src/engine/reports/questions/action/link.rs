@@ -18,7 +18,7 @@ impl QuestionLink {
         // A probe and its ack use both directions, so probes from either end count.
         let is_probed = |node: &NodeId| *node != a && world.monitors(a, *node) && is_member(world.belief(a, *node));
         let rounds = || world.nodes().filter(is_probed).count() as f64 / 2.0;
-        let has_probes = world.detector() == Some(Detector::Suspicion);
+        let has_probes = world.mechanisms().detector == Some(Detector::Suspicion);
         let probe_period = has_probes.then(|| rounds() * world.interval().micros() as f64);
         (a != b).then(|| Self { ends: [a, b], is_one_way: *is_one_way, unused: why_unused(world, a, b), probe_period })
     }
@@ -36,7 +36,7 @@ fn why_unused(world: &dyn World, a: NodeId, b: NodeId) -> Option<UnusedLink> {
     };
     if !contacts(a, b) && !contacts(b, a) {
         Some(UnusedLink::NotNeighbors)
-    } else if world.hub().is_some_and(|hub| hub != a && hub != b) {
+    } else if world.mechanisms().hub.is_some_and(|hub| hub != a && hub != b) {
         Some(UnusedLink::NotHub)
     } else if !world.is_up(a) || !world.is_up(b) {
         Some(UnusedLink::NodeDown)

@@ -22,7 +22,7 @@ impl Newcomer {
             awaits_peers: false,
             joined_at: None,
             blocker: None,
-            has_own_seed: world.mechanisms().seeds.is_some_and(|seeds| !seeds.contains(&contact)),
+            has_own_seed: world.mechanisms().seeds.as_ref().is_some_and(|seeds| !seeds.contains(&contact)),
             commit: None,
             members_awaited: None,
         })
@@ -34,7 +34,7 @@ impl Newcomer {
         if self.awaits_ring
             && activity.is_local
             && activity.node != self.node
-            && let Some(plan) = world.join_plan(activity.node, self.node)
+            && let Some(plan) = world.membership_changes(activity.node).join_plan(self.node)
             && plan.claimant == activity.node
             && !plan.is_committed
         {
@@ -70,7 +70,10 @@ impl Newcomer {
 /// Returns the message that a new node has just handled, if it confirms the commit of its join.
 fn commit_in(world: &dyn World, activity: &Activity<'_>) -> Option<JoinCommit> {
     let Input::Message(message) = (activity.input)() else { return None };
-    let plan = world.join_plan(message.from, activity.node).filter(|plan| plan.is_committed && plan.share > 0.0)?;
+    let plan = world
+        .membership_changes(message.from)
+        .join_plan(activity.node)
+        .filter(|plan| plan.is_committed && plan.share > 0.0)?;
     let is_accepted =
         activity.replies.iter().any(|(_, reply)| world.reply_kind("commit", &reply.text) == ReplyKind::Answer);
     is_accepted.then(|| JoinCommit {
@@ -102,7 +105,7 @@ pub(crate) fn is_join_agreed(world: &dyn World, sides: &Sides, node: NodeId) -> 
 /// Returns a member that must agree before the added `node` can join the ring, but is down, paused or cut off.
 pub(crate) fn ring_blocker(world: &dyn World, node: NodeId, side_of: &[u16]) -> Option<NodeId> {
     // A join needs the agreement of the same members as a leave.
-    let members = world.pending_leave(world.contact_of(node)?, node)?.members;
+    let members = world.membership_changes(world.contact_of(node)?).pending_leave(node)?.members;
     let is_away =
         |member: &NodeId| !world.is_running(*member) || side_of.get(member.index()) != side_of.get(node.index());
     members.into_iter().find(is_away)

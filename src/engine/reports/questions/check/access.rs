@@ -59,7 +59,7 @@ pub(crate) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u
     let ClientRequest { node, failed, .. } = *request;
     // If a command ran after the failure, the current state no longer explains it.
     failed.filter(|at| world.is_running(node) && world.commands()[..world.acted()].iter().all(|one| one.at <= *at))?;
-    let quorums = world.quorums()?;
+    let quorums = world.mechanisms().quorums?;
     let needed = if request.written.is_some() { quorums.write } else { quorums.read };
     let all: Vec<_> = world.nodes().collect();
     let reachable = Reach::of(world, node, &all, &request.key, quorums, false).reachable as u32;
@@ -69,7 +69,7 @@ pub(crate) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u
 /// Sets `can_read`, `can_write` and `may_hang` for each side of a partition. The first two are `None` if a request for
 /// `key` would succeed at only some of the side's running nodes.
 pub(crate) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: &mut [QuestionSide]) {
-    let Some(quorums) = world.quorums() else { return };
+    let Some(quorums) = world.mechanisms().quorums else { return };
     let has_beliefs = world.census().is_some();
     for (index, side) in reports.iter_mut().enumerate() {
         let here: Vec<_> = world.nodes().filter(|node| sides.side(*node) == index && world.is_running(*node)).collect();

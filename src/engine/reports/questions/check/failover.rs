@@ -65,7 +65,8 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
 /// Returns whether a replica's manual failover has been abandoned: it is not a master, and no node is still trying.
 pub(crate) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
     let is_trying = |node| {
-        world.is_running(node) && world.command_phase(node, Intent::Failover, replica) != Some(CommandPhase::Absent)
+        world.is_running(node)
+            && world.membership_changes(node).command_phase(Intent::Failover, replica) != Some(CommandPhase::Absent)
     };
     world.is_running(replica)
         && !world.has_held_input(replica)
@@ -184,7 +185,7 @@ impl<'a> Servers<'a> {
 pub(super) fn leader(world: &dyn World, sides: &Sides) -> Poll {
     let servers = Servers::of(world, sides);
     let mut poll = Poll::new(world, sides, &mut |node| servers.answer(node));
-    poll.noun = world.noun();
+    poll.noun = world.mechanisms().noun;
     let mut waiting = None;
     for (side, here) in poll.sides.iter_mut().zip(&servers.by_side) {
         let has_quorum = !here.is_empty() && here.iter().all(|(node, _)| servers.has_prospect(*node));

@@ -10,7 +10,10 @@ use crate::topology::Shape;
 
 /// Returns whether the topology limits who talks to whom. Stores, shards and a central server can address any node.
 pub(crate) fn follows_topology(world: &dyn World) -> bool {
-    world.settings().shape != Shape::Mesh && world.clients().is_none() && !world.has_shards() && world.hub().is_none()
+    world.settings().shape != Shape::Mesh
+        && world.clients().is_none()
+        && !world.has_shards()
+        && world.mechanisms().hub.is_none()
 }
 
 /// Returns every `(sender, receiver)` pair along which the topology lets an update travel.
@@ -24,7 +27,7 @@ pub(super) fn arcs(world: &dyn World, direction: Direction) -> impl Iterator<Ite
 
 /// Returns whether a message between two nodes can carry an update, and not just ask for one or acknowledge it.
 pub(super) fn is_arc(world: &dyn World, from: NodeId, to: NodeId) -> bool {
-    match follows_topology(world).then(|| world.direction()) {
+    match follows_topology(world).then(|| world.mechanisms().direction) {
         Some(Direction::Push) => world.topology().has_link(from, to),
         Some(Direction::Pull) => world.topology().has_link(to, from),
         _ => true,
@@ -72,7 +75,7 @@ impl Gap {
 
     /// Returns the gap between the nodes that have an update and the live ones that lack it, unless it is a partition.
     pub(super) fn before_update(world: &dyn World, sides: &Sides, update: Update) -> Option<Self> {
-        let graph = follows_topology(world).then(|| Graph::new(world, world.direction()))?;
+        let graph = follows_topology(world).then(|| Graph::new(world, world.mechanisms().direction))?;
         let (holders, mut lacking): (Vec<_>, Vec<_>) = world.nodes().partition(|node| world.knows(*node, update));
         lacking.retain(|node| world.is_up(*node));
         let helps = |reached: &[bool]| lacking.iter().any(|node| reached[node.index()]);
@@ -90,7 +93,7 @@ impl Gap {
             (GapKind::NoLink, None)
         };
         // If nodes do not relay updates, only a permanent gap is reported, because a longer path would not help.
-        Some(Self { kind, node }).filter(|gap| gap.is_permanent() || world.relays())
+        Some(Self { kind, node }).filter(|gap| gap.is_permanent() || world.mechanisms().relays)
     }
 
     /// Returns whether the gap would remain after any restart or heal.

@@ -35,7 +35,8 @@ pub(crate) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<
             (Expected::Gone, Audience::Others, nodes.iter().copied().filter(|node| !is_running(node)).collect())
         }
         Topic::Left { nodes, is_staged } if nodes.iter().all(|node| world.truth(*node) != Truth::Paused) => {
-            let is_agreed_on = *is_staged && nodes.iter().any(|node| world.pending_leave(*node, *node).is_some());
+            let is_agreed_on =
+                *is_staged && nodes.iter().any(|node| world.membership_changes(*node).pending_leave(*node).is_some());
             (if is_agreed_on { Expected::Removed } else { Expected::Gone }, Audience::Others, nodes.clone())
         }
         Topic::Back(nodes) if nodes.iter().any(is_running) => {
@@ -139,7 +140,7 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
     let is_still_rumored = |(node, subject): &(NodeId, NodeId)| {
         let vouches =
             |other| islands.get(other) == islands.get(*node) && world.belief(other, *subject) == Belief::Alive;
-        world.relays()
+        world.mechanisms().relays
             && world.is_running(*node)
             && sides.side(*node) != sides.side(*subject)
             && world.nodes().any(vouches)

@@ -18,9 +18,9 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     if world.loses_everything() {
         return (!world.is_arriving(&|_, _| true)).then_some(Outlook::Waiting(Waiting::Loss));
     }
-    let hub = world.hub();
+    let hub = world.mechanisms().hub;
     let informed_hub = hub.filter(|hub| world.knows(*hub, update));
-    let only_source = if world.relays() { informed_hub } else { Some(update.subject) };
+    let only_source = if world.mechanisms().relays { informed_hub } else { Some(update.subject) };
     let only_target = hub.filter(|_| informed_hub.is_none());
     // If the hub loses an update, only its writer sends it again. A shared value has no single writer, so nodes send it
     // until it is confirmed.
@@ -32,12 +32,12 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
         false => only_source.is_none_or(|only| only == node) && world.knows(node, update),
     };
     // A node ignores what others say about its own heartbeat, and so about its own updates.
-    let can_learn = |node| !world.needs_live_writer() || node != update.subject;
+    let can_learn = |node| !world.mechanisms().needs_live_writer || node != update.subject;
     let is_next = |node| only_target.map_or_else(|| is_target(node) && can_learn(node), |only| only == node);
     let can_pass = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
         let islands = LazyCell::new(|| Islands::among(world, sides, acts));
         let will_relay = |node| {
-            !world.needs_live_writer()
+            !world.mechanisms().needs_live_writer
                 || world.belief(node, update.subject) == Belief::Alive
                 || islands.get(node) == islands.get(update.subject)
         };
@@ -68,7 +68,7 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
         return None;
     }
     let whole = Sides::default();
-    let could_restart_help = match world.relays() && !awaits_upload {
+    let could_restart_help = match world.mechanisms().relays && !awaits_upload {
         true => !world.nodes().all(is_up) && !Gap::before_update(world, sides, update).is_some_and(Gap::is_permanent),
         false => can_pass(&whole, &|_| true),
     };
@@ -105,7 +105,7 @@ fn has_link(
 ) -> bool {
     if follows_topology(world) {
         let leads = |(from, to)| is_target(to) && is_source(from) && sides.is_open(world, from, to);
-        return gap::arcs(world, world.direction()).any(leads);
+        return gap::arcs(world, world.mechanisms().direction).any(leads);
     }
     let targets = sides.representatives(world, is_target);
     sides.representatives(world, is_source).iter().any(|from| targets.iter().any(|to| sides.is_open(world, *from, *to)))

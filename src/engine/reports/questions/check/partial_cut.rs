@@ -52,10 +52,13 @@ fn is_reunion_blocked(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Po
     let mut mistakes = poll.dissenters().filter_map(|node| Some((node, survey.mistake(node)?)));
     mistakes.any(|(node, subject)| match needs_reply {
         true => !world.are_linked(node, subject),
-        false if world.relays() && world.detector() != Some(Detector::Suspicion) => {
+        false if world.mechanisms().relays && world.mechanisms().detector != Some(Detector::Suspicion) => {
             !has_path(world, sides, subject, node)
         }
-        false => !sides.is_open(world, subject, node) && (!world.relays() || groups.side(node) != groups.side(subject)),
+        false => {
+            !sides.is_open(world, subject, node)
+                && (!world.mechanisms().relays || groups.side(node) != groups.side(subject))
+        }
     })
 }
 

@@ -42,7 +42,7 @@ fn walk(world: &dyn World, observer: NodeId, key: &str, ring: &[NodeId]) -> Opti
         return None;
     }
     // Without a sloppy quorum, the coordinator keeps the hints, wherever it is on the ring.
-    let is_sloppy = world.quorums().is_some_and(|quorums| quorums.sloppy);
+    let is_sloppy = world.mechanisms().quorums.is_some_and(|quorums| quorums.sloppy);
     // A former replica holds hints too, but owes its copy to every replica.
     let is_fallback = |node: &NodeId| (1..replicas.max(2)).contains(&world.hint_owners(*node, key).len());
     let last_fallback = nodes.iter().rposition(|node| is_sloppy && is_fallback(node));

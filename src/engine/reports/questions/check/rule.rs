@@ -21,7 +21,7 @@ pub(crate) fn has_rules(world: &dyn World) -> bool {
         || mechanisms.retransmit_limit.is_some()
         || merge_rule(world) == Some("last-writer")
         || world.has_shards()
-        || world.join_plan(first, first).is_some()
+        || world.membership_changes(first).join_plan(first).is_some()
 }
 
 /// What a rule needs to know about the time since the latest command.
@@ -40,7 +40,8 @@ impl SinceCommand {
 
     /// Looks at a node whose handler has just run.
     pub fn observe(&mut self, world: &dyn World, node: NodeId) {
-        self.had_late_queue |= world.probe_deadline().is_some_and(|deadline| world.link_wait(node) > deadline);
+        self.had_late_queue |=
+            world.mechanisms().probe_deadline.is_some_and(|deadline| world.link_wait(node) > deadline);
     }
 }
 
@@ -101,7 +102,7 @@ fn pull(world: &dyn World, question: &ActionQuestion, mechanisms: &Mechanisms) -
 
 fn last_writer(world: &dyn World, mechanisms: &Mechanisms) -> Option<Rule> {
     // Until two writes compete, a rumor's own rules explain more.
-    let has_other_rule = mechanisms.pull_fanout.is_some() || world.stop_rule().is_some();
+    let has_other_rule = mechanisms.pull_fanout.is_some() || world.mechanisms().stop_rule.is_some();
     let min_writes = if has_other_rule { 2 } else { 1 };
     (merge_rule(world) == Some("last-writer") && world.tally().order().len() >= min_writes).then_some(Rule::LastWriter)
 }
@@ -120,7 +121,9 @@ fn catalog(world: &dyn World, question: &ActionQuestion, leaders: &[NodeId]) -> 
     leaders.iter().find_map(|&leader| {
         let listed_as = |is_passing| {
             let subjects = question.subjects.iter().copied();
-            Vec::from_iter(subjects.filter(|agent| world.is_passing(leader, *agent) == Some(is_passing)))
+            Vec::from_iter(subjects.filter(|agent| {
+                world.catalog(leader).and_then(|catalog| catalog.is_passing(*agent)) == Some(is_passing)
+            }))
         };
         let passing = listed_as(true);
         let critical = listed_as(false);
@@ -156,8 +159,11 @@ fn storm(world: &dyn World, rolling: &RollingProgress, limit: u32, since: &Since
 }
 
 fn ring_agreement(world: &dyn World, Newcomer { node, contact, members_awaited, .. }: Newcomer) -> Option<Rule> {
-    let claimant = world.join_plan(contact, node)?.claimant;
-    let plan = world.join_plan(claimant, node).filter(|plan| plan.claimant == claimant && plan.required > 1)?;
+    let claimant = world.membership_changes(contact).join_plan(node)?.claimant;
+    let plan = world
+        .membership_changes(claimant)
+        .join_plan(node)
+        .filter(|plan| plan.claimant == claimant && plan.required > 1)?;
     // The commit can add or remove other members too.
     let (required, confirmed) =
         if plan.is_committed { (members_awaited?, members_awaited?) } else { (plan.required, plan.confirmed) };

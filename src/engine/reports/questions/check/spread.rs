@@ -37,7 +37,7 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> P
         _ => None,
     };
     if audience.is_some() {
-        poll.noun = world.noun();
+        poll.noun = world.mechanisms().noun;
     }
     judge_updates(world, sides, updates, poll)
 }
@@ -136,7 +136,7 @@ pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: O
         _ => NodeAnswer::No,
     });
     if audience.is_some() {
-        poll.noun = world.noun();
+        poll.noun = world.mechanisms().noun;
     }
     poll.pending(outlook)
 }
@@ -196,7 +196,7 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
     if let Some(reason) = why_spread_ended(world, update) {
         return Outlook::Never(reason);
     }
-    if world.is_reactive() && !world.is_undelivered(&|_, to, _| !world.is_frozen(to)) {
+    if world.mechanisms().is_reactive && !world.is_undelivered(&|_, to, _| !world.is_frozen(to)) {
         // The only undelivered messages are in the inboxes of paused nodes.
         let can_help = world.is_undelivered(&|_, to, tells| !tells || poll.dissents(to));
         return if can_help { Outlook::Waiting(Waiting::Resume) } else { Outlook::Never(Reason::SpreadStopped) };

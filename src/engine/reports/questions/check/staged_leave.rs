@@ -37,8 +37,8 @@ fn needed_action(world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId
     if world.nodes().any(can_tell) {
         return None;
     }
-    let leave = world.pending_leave(node, subject)?;
-    let recipients = world.pending_leave(subject, subject).unwrap_or_default().recipients;
+    let leave = world.membership_changes(node).pending_leave(subject)?;
+    let recipients = world.membership_changes(subject).pending_leave(subject).unwrap_or_default().recipients;
     let fault = leave.members.iter().chain(&recipients).find_map(|peer| obstacle(world, sides, node, *peer));
     fault.or(leave.needs_commit.then_some(Waiting::Commit))
 }
@@ -55,7 +55,8 @@ pub(crate) fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: Nod
 
 /// Returns what a staged leave needs before it can begin, or `None` once it has begun.
 pub(super) fn staging_outlook(world: &dyn World, subject: NodeId) -> Option<Outlook> {
-    let phases = world.nodes().filter_map(|node| world.command_phase(node, Intent::StageLeave, subject));
+    let phases =
+        world.nodes().filter_map(|node| world.membership_changes(node).command_phase(Intent::StageLeave, subject));
     let (needed, without) = match phases.max() {
         None => return (!is_committed(world)).then_some(Outlook::Waiting(Waiting::Commit)),
         Some(CommandPhase::Absent) => (Intent::StageLeave, Outlook::Never(Reason::NotStaged)),

@@ -62,7 +62,8 @@ pub(crate) struct Survey {
 
 /// Returns whether `node` has a ring with `subject` in it, but has yet to hear from `subject` itself.
 pub(crate) fn knows_from_ring(world: &dyn World, node: NodeId, subject: NodeId) -> bool {
-    world.belief(node, subject) == Belief::Unknown && world.ring_includes(node, subject) == Some(true)
+    world.belief(node, subject) == Belief::Unknown
+        && world.membership_changes(node).ring_includes(subject) == Some(true)
 }
 
 impl Survey {
@@ -153,7 +154,8 @@ impl Survey {
 
     /// Makes the survey count the nodes that have the new ring, if a join spreads with the ring.
     pub fn follow_join(&mut self, world: &dyn World, sides: &Sides) {
-        self.counts_rings = self.subjects.iter().any(|subject| world.ring_includes(*subject, *subject).is_some());
+        self.counts_rings =
+            self.subjects.iter().any(|subject| world.membership_changes(*subject).ring_includes(*subject).is_some());
         for node in world.nodes() {
             self.update_ring(world, sides, node);
         }

@@ -17,7 +17,7 @@ impl Reports<'_> {
     /// Sets the `claim` of each arrow that makes its receiver suspect a node, mark it dead, or refute.
     pub(super) fn add_claims(&self, arrows: &mut [NarrativeArrow]) {
         // Other detectors gossip only heartbeats, or have a dedicated message kind for declaring a node dead.
-        if self.present.detector() != Some(Detector::Suspicion) {
+        if self.present.mechanisms().detector != Some(Detector::Suspicion) {
             return;
         }
         let accuses = |arrow: &NarrativeArrow| {

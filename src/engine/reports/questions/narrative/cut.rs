@@ -116,10 +116,11 @@ impl Case<'_> {
     /// Returns a step if gossiped heartbeats kept every node marked alive for as long as a crash takes to detect.
     fn tolerance(&self, link: QuestionLink) -> Option<Draft<'_>> {
         let (world, at) = (self.world, self.question.aftermath_end);
-        let has_heartbeats = matches!(world.detector()?, Detector::Phi(_) | Detector::Timeout(_));
+        let has_heartbeats = matches!(world.mechanisms().detector?, Detector::Phi(_) | Detector::Timeout(_));
         let is_calm = self.record.counts.iter().all(|count| count.yes == count.total);
         let mut draft = Draft::at(Id::Tolerated, at, link.ends[1]);
         draft.step.peer = link.ends[0];
-        (has_heartbeats && world.relays() && !world.has_shards() && is_calm && at <= self.end).then_some(draft)
+        (has_heartbeats && world.mechanisms().relays && !world.has_shards() && is_calm && at <= self.end)
+            .then_some(draft)
     }
 }

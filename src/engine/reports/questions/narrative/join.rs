@@ -59,7 +59,7 @@ impl Case<'_> {
     pub(super) fn join(&self, newcomer: Newcomer) -> Vec<Option<Draft<'_>>> {
         let [first, second] =
             if self.introductions.is_empty() { self.sightings(newcomer) } else { self.first_introductions(newcomer) };
-        let is_staged = self.world.pending_leave(newcomer.contact, newcomer.node).is_some();
+        let is_staged = self.world.membership_changes(newcomer.contact).pending_leave(newcomer.node).is_some();
         let own_commit = newcomer.commit.map(|commit| committed(newcomer.node, commit));
         // Another node's commit can include this join, and the share may have to wait for earlier transfers.
         let commit = newcomer.replied_at.filter(|_| is_staged && newcomer.ring_since.is_some());

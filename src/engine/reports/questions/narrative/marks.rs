@@ -112,7 +112,7 @@ impl Case<'_> {
         for Draft { step, lead_ups, .. } in drafts {
             // All messages of a client's or an operator's request stay visible together.
             let is_request = matches!(step.id, Id::Asked | Id::Quorum | Id::Replied | Id::Committed)
-                || step.id == Id::FirstTold && self.world.services().is_some();
+                || step.id == Id::FirstTold && self.world.mechanisms().services.is_some();
             let until = self.end_of_step(narrative, step.at).filter(|_| !is_request);
             arrows.extend(lead_ups.iter().map(|arrow| NarrativeArrow { until, ..arrow.clone() }));
         }
@@ -129,7 +129,7 @@ impl Case<'_> {
 
     /// Returns [`Narrative::stand_ins`].
     fn stand_ins(&self, drafts: &[Draft<'_>]) -> Vec<(NodeId, f64)> {
-        let is_sloppy = self.world.quorums().is_some_and(|quorums| quorums.sloppy);
+        let is_sloppy = self.world.mechanisms().quorums.is_some_and(|quorums| quorums.sloppy);
         let Some(store) = self.question.store.as_ref().filter(|_| is_sloppy) else { return Vec::new() };
         let mut nodes = Vec::new();
         // Without a quorum to reach, a node is still looking for a coordinator.

@@ -174,7 +174,7 @@ impl Case<'_> {
         let mut draft = Draft::of(Id::FirstTold, self.first_told()?);
         draft.step.request = self.pull_behind(draft.incidents[0]);
         // A follower forwards a registration without storing it, so the client's own message informs nobody.
-        if self.world.services().is_some() {
+        if self.world.mechanisms().services.is_some() {
             let forwarded = draft.incidents[0].exchange().skip(1);
             draft.lead_ups = forwarded.filter_map(|send| self.lead_up(send, draft.step.at)).collect();
             draft.lead_ups.retain(|arrow| Some(arrow.kind) == draft.step.kind);
@@ -255,7 +255,7 @@ impl Case<'_> {
             self.timers.iter().rfind(|one| one.node == finding.node && one.since < finding.at).map(|one| &one.timer);
         let has_doubted = self.record.counts.iter().any(|count| count.doubt > 0 && count.at < finding.at);
         let has_expired = is_verdict && (timer.is_some() || self.evidence.is_none() && has_doubted);
-        let id = match (&finding.trigger, self.world.detector()) {
+        let id = match (&finding.trigger, self.world.mechanisms().detector) {
             (Some(Trigger::Disconnect { .. }), _) if finding.handler.is_none() => Id::Noticed,
             (Some(Trigger::Disconnect { .. }), _) if attempts.is_empty() => Id::ConnectionClosed,
             (Some(Trigger::Disconnect { .. }), _) => Id::ConnectionRefused,
@@ -353,7 +353,7 @@ impl Case<'_> {
         let told = self.changes_to(NodeAnswer::Doubt).filter(|one| one.at <= peak.at && one.message().is_some());
         draft.incidents.extend(told);
         let is_gossiped = !draft.incidents.is_empty() || self.record.initial.is_empty();
-        (is_gossiped && self.world.detector() == Some(Detector::Suspicion)).then_some(draft)
+        (is_gossiped && self.world.mechanisms().detector == Some(Detector::Suspicion)).then_some(draft)
     }
 
     fn victory(&self, id: StepId) -> Option<Draft<'_>> {

@@ -97,7 +97,7 @@ impl Case<'_> {
         let mut draft = Draft::of(Id::Verified, incident);
         draft.step.nodes.push(news.node);
         draft.lead_ups.extend(self.lead_up(news, incident.at));
-        (is_check && self.world.detector() != Some(Detector::Suspicion)).then_some(draft)
+        (is_check && self.world.mechanisms().detector != Some(Detector::Suspicion)).then_some(draft)
     }
 
     pub(super) fn demotion(&self) -> Vec<Draft<'_>> {
@@ -127,7 +127,7 @@ impl Case<'_> {
         let mut kinds = self.told().filter_map(Incident::message).map(|(_, kind)| &self.kinds[usize::from(kind)]);
         let is_late = self.question.action == QuestionAction::Heal
             && self.record.round.is_some()
-            && self.world.detector() == Some(Detector::Suspicion)
+            && self.world.mechanisms().detector == Some(Detector::Suspicion)
             && kinds.all(|kind| kind.shape == Shape::Repair);
         Draft::merged(Id::Repaired, self.told()).filter(|_| is_late && self.question.end.is_some())
     }

@@ -157,7 +157,8 @@ impl Witness {
         // Listing a node's timers searches the whole event queue, and only a request's timeout needs that.
         let has_alarm = store.is_some() && progress.waits.iter().any(|wait| wait.left.is_none());
         let alarms = if has_alarm { world.alarms(node) } else { Vec::new() };
-        let incarnation = world.member_version(node, node).filter(|_| world.detector() == Some(Detector::Suspicion));
+        let incarnation =
+            world.member_version(node, node).filter(|_| world.mechanisms().detector == Some(Detector::Suspicion));
         Snapshot {
             waits: waits(world, node, &progress, &alarms),
             tallies: progress.tallies,

@@ -50,7 +50,7 @@ impl Before {
 }
 
 fn role(world: &dyn World, node: NodeId) -> Option<NodeRole> {
-    if world.hub() == Some(node) {
+    if world.mechanisms().hub == Some(node) {
         return Some(NodeRole::Hub);
     }
     if world.has_shards() {

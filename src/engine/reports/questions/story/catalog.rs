@@ -14,7 +14,7 @@ pub(super) struct CatalogChanges {
 impl CatalogChanges {
     /// Reports the agents that `node` has marked critical since the last call.
     pub fn observe(&mut self, world: &dyn World, node: NodeId, lines: &mut Lines) {
-        let agents = world.marked_critical(node);
+        let agents = world.catalog(node).map_or(&[][..], |catalog| catalog.marked_critical());
         if agents.is_empty() {
             // A server that restarts without its disk counts from zero again.
             self.reported.remove(&node);

@@ -44,7 +44,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         _ => (None, None),
     };
     let is_update = kind == QuestionKind::Update;
-    let round = world.gossip_interval().filter(|_| is_update);
+    let round = world.mechanisms().gossip_interval.filter(|_| is_update);
     let is_stuck = ending == StoryEnding::Stuck;
     let gap = is_stuck.then(|| Gap::of(&spread::written(&question.raised.topic, world), world, sides, &poll)).flatten();
     let lacking = NodeSet::of(poll.dissenters().filter(|_| is_update && gap.is_some()));

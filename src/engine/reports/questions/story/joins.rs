@@ -43,14 +43,16 @@ impl Joins {
     /// Returns whether a join may finish, or fail, without another command.
     pub fn is_open(&self, world: &dyn World) -> bool {
         // If joins are staged, only a node from `add-node` commits its own join. Any other waits for the operator.
-        self.pending(world).any(|node| world.contact_of(node).is_some() || world.pending_leave(node, node).is_none())
+        self.pending(world).any(|node| {
+            world.contact_of(node).is_some() || world.membership_changes(node).pending_leave(node).is_none()
+        })
     }
 
     pub fn observe(&mut self, scene: &Scene<'_>, activity: &Activity<'_>, lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         // A reply to the operator may mean that a joining node cannot get its data.
         for &(node, _) in activity.replies {
-            if let Some(source) = world.missing_source(node)
+            if let Some(source) = world.membership_changes(node).missing_source()
                 && self.obstacles.insert((node, source))
             {
                 lines.push(world, StoryEvent::JoinStalled { node, source });

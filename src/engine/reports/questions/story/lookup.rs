@@ -12,7 +12,7 @@ use crate::sim::command::{Command, Own};
 /// Returns the command with this index, if it is a lookup.
 fn lookup_command(world: &dyn World, index: usize) -> Option<&Own> {
     let Command::Own(own) = &world.commands()[index].command else { return None };
-    (own.deed == world.services()?.command).then_some(own)
+    (own.deed == world.mechanisms().services?.command).then_some(own)
 }
 
 fn named_service(command: &Own) -> Option<u32> {
@@ -22,7 +22,7 @@ fn named_service(command: &Own) -> Option<u32> {
 /// Returns the result with which `node` has just replied to the command with this index, if that is a lookup.
 pub(super) fn result(world: &dyn World, command: usize, node: NodeId, reply: &str) -> Option<Box<LookupResult>> {
     lookup_command(world, command)?;
-    let result = world.lookup_result(node, reply)?;
+    let result = world.catalog(node)?.lookup_result(reply)?;
     Some(Box::new(with_down_nodes(world, result)))
 }
 
@@ -44,7 +44,7 @@ pub(super) fn progress(world: &dyn World, line: &StoryLine) -> Option<Lookup> {
         Some(StoryResult::Reply { at, lookup, .. }) => (Some(*at), lookup.as_deref().cloned()),
         _ => (None, None),
     };
-    let messages = messages(world, &world.services()?, node, line.at, end.unwrap_or(f64::INFINITY));
+    let messages = messages(world, &world.mechanisms().services?, node, line.at, end.unwrap_or(f64::INFINITY));
     let named = named_service(command);
     if let Some(reply) = messages.iter().find(|message| message.is_reply && end.is_none()) {
         let is_own = |result: &LookupResult| {

@@ -36,7 +36,7 @@ impl Aftermath {
 /// Returns whether every false death from now on can be attributed to a rolling restart.
 fn counts_every_verdict(world: &dyn World) -> bool {
     let has_paused_node = world.nodes().any(|node| world.truth(node) == Truth::Paused);
-    world.probe_deadline().is_some() && !has_paused_node && !Sides::of(world).is_split()
+    world.mechanisms().probe_deadline.is_some() && !has_paused_node && !Sides::of(world).is_split()
 }
 
 /// Returns whether every running node that monitors one of `subjects` considers it alive.

@@ -41,7 +41,7 @@ impl Introductions {
         for &subject in subjects {
             let has_generation = world.generation(subject, subject).is_some();
             let is_joining = raised.action == QuestionAction::Join;
-            let lacks_ring = |node| is_joining && world.ring_includes(node, subject) == Some(false);
+            let lacks_ring = |node| is_joining && world.membership_changes(node).ring_includes(subject) == Some(false);
             let others = world.nodes().filter(|node| world.is_up(*node) && !subjects.contains(node));
             let unaware = others.filter(|node| has_generation || lacks_ring(*node));
             introductions.pending.extend(unaware.map(|node| (node, subject, world.generation(node, subject))));
@@ -59,7 +59,8 @@ impl Introductions {
                 let known = world.generation(node, subject);
                 known > earlier && known == world.generation(subject, subject)
             };
-            node == activity.node && world.ring_includes(node, subject).unwrap_or_else(has_generation)
+            node == activity.node
+                && world.membership_changes(node).ring_includes(subject).unwrap_or_else(has_generation)
         };
         for (node, subject, _) in self.pending.extract_if(.., has_heard) {
             let trigger = Trigger::of((activity.input)());

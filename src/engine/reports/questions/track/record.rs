@@ -51,7 +51,7 @@ pub(crate) struct RecordWriter {
 
 impl RecordWriter {
     pub fn new(world: &dyn World, poll: &Poll, sent_before: u64) -> Self {
-        let (at, interval) = (world.now(), world.gossip_interval());
+        let (at, interval) = (world.now(), world.mechanisms().gossip_interval);
         let round = interval.map(|interval| interval.micros() as f64);
         let initial = if poll.answers.len() <= MAX_DETAILED_NODES { poll.answers.clone() } else { Vec::new() };
         let record =

@@ -25,7 +25,13 @@ impl FrozenTransfers {
         }
         let mut all = Vec::new();
         for claimant in world.nodes().filter(|node| world.is_running(*node)) {
-            all.extend(world.transfer_blockers(claimant).into_iter().map(|joiner| Self { claimant, joiner }));
+            all.extend(
+                world
+                    .membership_changes(claimant)
+                    .transfer_blockers()
+                    .into_iter()
+                    .map(|joiner| Self { claimant, joiner }),
+            );
         }
         // A node that `add-node` has added commits the whole plan by itself.
         let will_commit = |one: &Self| world.contact_of(one.joiner).is_some() && world.is_running(one.joiner);
@@ -39,7 +45,7 @@ impl FrozenTransfers {
     /// Returns the first action needed to resume the transfers. A commit is refused until every member has seen the
     /// ring.
     pub fn needed_action(&self, world: &dyn World, sides: &Sides) -> Waiting {
-        let members = world.pending_leave(self.claimant, self.joiner).unwrap_or_default().members;
+        let members = world.membership_changes(self.claimant).pending_leave(self.joiner).unwrap_or_default().members;
         let fault = members.into_iter().find_map(|member| staged_leave::obstacle(world, sides, self.claimant, member));
         fault.unwrap_or(Waiting::Commit)
     }
