@@ -14,6 +14,7 @@ use crate::names::NodeId;
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use rand::seq::SliceRandom;
+use std::collections::VecDeque;
 
 /// The `interval` and `clock` settings, for protocols that gossip periodically.
 #[doc(alias = "SETTINGS")]
@@ -67,6 +68,44 @@ pub struct Turn<T> {
     pub life: u16,
     /// The timer value to pass to the node's handler.
     pub timer: T,
+}
+
+/// The state of a round-based clock. Under the other clocks, it stays empty.
+#[derive(Clone)]
+pub(super) struct Rounds<T> {
+    /// The turns that are scheduled for future rounds.
+    pub turns: Vec<Turn<T>>,
+    /// Whether the next round is already in the event queue.
+    pub is_queued: bool,
+    /// Whether a round has started and not finished.
+    pub is_in_progress: bool,
+    /// The turns of the current round that have not been taken yet.
+    pub due: VecDeque<Turn<T>>,
+    /// The messages to deliver at the current instant, as indices into the messages in flight.
+    pub immediate: VecDeque<u32>,
+}
+
+impl<T> Rounds<T> {
+    pub fn new() -> Self {
+        Self {
+            turns: Vec::new(),
+            is_queued: false,
+            is_in_progress: false,
+            due: VecDeque::new(),
+            immediate: VecDeque::new(),
+        }
+    }
+
+    /// Starts `round`, and lists its turns in the order in which they run.
+    pub fn start(&mut self, round: u64, clock: Clock, seed: u32) {
+        let mut due = Vec::from_iter(self.turns.extract_if(.., |turn| turn.round <= round));
+        if let Clock::Sweep(_) = clock {
+            due.shuffle(&mut Dice::new(u64::from(seed), Purpose::Order, round));
+        }
+        self.due = due.into();
+        self.is_queued = false;
+        self.is_in_progress = true;
+    }
 }
 
 impl Clock {
@@ -123,13 +162,4 @@ impl Clock {
         let rounds = every.micros().div_ceil(period.micros()).max(1);
         now.micros() / period.micros() + rounds
     }
-}
-
-/// Removes the turns that are due in `round` from `turns`, and returns them in the order in which they run.
-pub fn due<T: Copy>(turns: &mut Vec<Turn<T>>, round: u64, clock: Clock, seed: u32) -> Vec<Turn<T>> {
-    let mut due: Vec<Turn<T>> = turns.extract_if(.., |turn| turn.round <= round).collect();
-    if let Clock::Sweep(_) = clock {
-        due.shuffle(&mut Dice::new(u64::from(seed), Purpose::Order, round));
-    }
-    due
 }

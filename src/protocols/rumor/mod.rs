@@ -9,10 +9,14 @@
 //! `Feedback` is sent only if the stop rule uses it. Under a connection limit, a node that has accepted its quota of
 //! contacts since its own last round replies `Busy`, and the caller may try another peer ("hunting").
 //!
+//! The rule itself begins at `gossip_round` in `spread.rs`.
+//!
 //! Source: Demers et al. 1987, *Epidemic algorithms for replicated database maintenance*, sections 1.3 and 1.4.
 //! `tests/engine/papers/demers.rs` explains the assumptions that reproduce their tables: state is frozen at the start
 //! of a cycle, and a useful contact resets the counter.
 
+mod anti_entropy;
+mod feedback;
 mod knobs;
 mod listing;
 mod report;
@@ -247,7 +251,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
     fn timer(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, timer: Timer) {
         match timer {
             Timer::Turn => {
-                self.turn(node, ctx);
+                self.gossip_round(node, ctx);
                 ctx.tick(self.interval, Timer::Turn);
             }
             Timer::Repair => {

@@ -1,53 +1,41 @@
-//! How a node spreads rumors: gossip rounds, contacts, feedback and stop rules.
+//! The rumor rule: whom a node contacts in a round, what it does with a rumor that it receives, and when it stops.
 
-use super::{COLD, HOT, Heat, Judged, Message, Node, RumorOf, Stop, Timer};
+use super::{COLD, HOT, Heat, Judged, Message, Node, RumorOf, Stop};
 use crate::kit::content::Payload;
-use crate::kit::repair::{self, Direction};
+use crate::kit::repair::Direction;
 use crate::kit::table::{Keys, Row, Told, Updates};
 use crate::protocol::{Context, Means, NodeId, Note, Update};
-use crate::time::{Duration, Instant};
 
 impl<V: Payload> RumorOf<V> {
-    /// Runs one gossip round: applies the feedback on the last round's replies, then contacts peers.
+    /// Runs one gossip round: contacts `fanout` random peers.
     #[inline(always)]
-    pub(super) fn turn(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
-        node.taken = 0;
-        node.hunts = self.hunt as u16;
-        self.settle_asked(node, ctx);
-        if self.mode == Direction::Push && !node.table.rows().iter().any(|row| row.mark.hot) {
-            return;
+    pub(super) fn gossip_round(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
+        node.begin_round(self.hunt);
+        self.apply_pull_feedback(node, ctx);
+        if self.mode != Direction::Push || node.has_hot_rumor() {
+            self.contact(node, ctx, self.fanout, self.counts_contacts());
         }
-        let counts = self.mode != Direction::Pull && self.is_blind();
-        if !counts && let Some(message) = self.opening(node, ctx) {
+    }
+
+    /// Contacts `peers` random peers. If `counts` is set, each contact counts toward the stop rule.
+    #[inline(always)]
+    fn contact(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, peers: u32, counts: bool) {
+        // If no contact can end the rumor, every peer gets the same message, and one batch is faster.
+        if !counts && let Some(message) = self.first_message(node, ctx) {
             if ctx.is_followed() && ctx.topology.degree(ctx.me) > 0 {
                 ctx.mark("contact");
             }
-            ctx.gossip(self.fanout, message);
-        } else {
-            self.contact(node, ctx, self.fanout, counts);
+            return ctx.gossip(peers, message);
         }
+        self.contact_one_by_one(node, ctx, peers, counts);
     }
 
-    /// Returns the message that starts a contact, or `None` in push mode if there is nothing to push.
-    #[inline(always)]
-    fn opening(&self, node: &Node<V>, ctx: &Context<'_, Self>) -> Option<Message<V>> {
-        let news = hot(node, ctx);
-        match self.mode {
-            Direction::Push => (!news.is_empty()).then_some(Message::Push(news)),
-            Direction::Pull => Some(Message::Request),
-            Direction::PushPull => Some(Message::Exchange(news)),
-        }
-    }
-
-    /// Contacts `peers` random peers, one at a time.
-    ///
-    /// If `counts` is set, each contact counts toward the stop rule, so the node may stop spreading partway through.
     #[inline(never)]
-    fn contact(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, peers: u32, counts: bool) {
-        for peer in ctx.choose(peers).iter() {
-            if let Some(message) = self.opening(node, ctx) {
+    fn contact_one_by_one(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, peers: u32, counts: bool) {
+        for &peer in ctx.choose(peers).iter() {
+            if let Some(message) = self.first_message(node, ctx) {
                 ctx.mark("contact");
-                ctx.send(*peer, message);
+                ctx.send(peer, message);
             }
             if counts {
                 self.count_send(node, ctx);
@@ -55,43 +43,18 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// Counts one send of each hot update toward the stop rule. Used by the rules that ignore feedback.
-    pub(super) fn count_send(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
-        let frozen_round = ctx.frozen_round;
-        for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot && !is_fresh(row, frozen_round)) {
-            self.count_toward_stop(row, ctx);
+    /// Returns the message that starts a contact, or `None` in push mode if there is nothing to push.
+    #[inline(always)]
+    fn first_message(&self, node: &Node<V>, ctx: &Context<'_, Self>) -> Option<Message<V>> {
+        let updates = hot(node, ctx);
+        match self.mode {
+            Direction::Push => (!updates.is_empty()).then_some(Message::Push(updates)),
+            Direction::Pull => Some(Message::Request),
+            Direction::PushPull => Some(Message::Exchange(updates)),
         }
     }
 
-    /// Returns `true` if every send counts toward the stop rule, without feedback ("blind" in Demers et al.).
-    #[inline]
-    pub(super) fn is_blind(&self) -> bool {
-        !matches!(self.stop, Stop::Never | Stop::Heard(_)) && !self.uses_feedback()
-    }
-
-    /// Returns `true` if the stop rule uses feedback from receivers.
-    #[inline]
-    pub(super) fn uses_feedback(&self) -> bool {
-        self.feedback && matches!(self.stop, Stop::Counter(_) | Stop::Coin(_))
-    }
-
-    /// Counts an incoming contact, and returns `true` if it is within the connection limit.
-    #[inline]
-    pub(super) fn admits(&self, node: &mut Node<V>) -> bool {
-        if self.limit == 0 {
-            return true;
-        }
-        node.taken = node.taken.saturating_add(1);
-        u32::from(node.taken) <= self.limit
-    }
-
-    pub(super) fn hunt(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
-        if node.hunts > 0 {
-            node.hunts -= 1;
-            self.contact(node, ctx, 1, false);
-        }
-    }
-
+    /// Answers a pull with the node's hot rumors.
     pub(super) fn reply(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, to: NodeId) {
         let updates = hot(node, ctx);
         if !updates.is_empty() {
@@ -186,49 +149,6 @@ impl<V: Payload> RumorOf<V> {
         true
     }
 
-    /// Handles feedback on updates that this node sent.
-    ///
-    /// Feedback on a push counts at once. Feedback on replies counts once per round, however many peers asked (Demers
-    /// et al. 1987, footnote to Table 3).
-    pub(super) fn handle_feedback(
-        &self,
-        node: &mut Node<V>,
-        ctx: &mut Context<'_, Self>,
-        judged: &[Judged],
-        asked: bool,
-    ) {
-        for Judged { update, needed } in judged {
-            let row = node.table.row_mut(update.subject);
-            let Some(row) = row.filter(|row| row.update.version == update.version && row.mark.hot) else { continue };
-            match (asked, needed) {
-                (true, true) => row.mark.feedback |= super::WANTED,
-                (true, false) => row.mark.feedback |= super::UNWANTED,
-                (false, true) => self.reset_counter(row),
-                (false, false) => self.count_toward_stop(row, ctx),
-            }
-        }
-    }
-
-    pub(super) fn settle_asked(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
-        if self.mode == Direction::Push || !self.uses_feedback() {
-            return;
-        }
-        for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
-            let feedback = std::mem::take(&mut row.mark.feedback);
-            match (feedback & super::WANTED != 0, feedback & super::UNWANTED != 0) {
-                (true, _) => self.reset_counter(row),
-                (false, true) => self.count_toward_stop(row, ctx),
-                (false, false) => {}
-            }
-        }
-    }
-
-    pub(super) fn reset_counter(&self, row: &mut Row<Heat, V>) {
-        if self.reset {
-            row.mark.count = 0;
-        }
-    }
-
     /// Counts one contact toward the stop rule, and stops spreading the update if the rule is met.
     pub(super) fn count_toward_stop(&self, row: &mut Row<Heat, V>, ctx: &mut Context<'_, Self>) {
         // The count saturates at 255 unless the send limit is higher. The state hashes of saved runs depend on this.
@@ -250,41 +170,56 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    pub(super) fn compare(
-        &self,
-        node: &mut Node<V>,
-        ctx: &mut Context<'_, Self>,
-        from: NodeId,
-        message: &repair::Message<V>,
-    ) {
-        if let Some(answer) = self.repair.answer(&node.table, message, ctx.frozen_round, ctx.dice) {
-            ctx.send(from, Message::Repair(answer));
-        }
-        let mut needed = false;
-        for told in message.updates() {
-            if self.learn(node, ctx, told, from, Means::Repair) || is_news(node, ctx, told.update) {
-                needed = true;
-                ctx.note(Note::Needed(told.update));
-            }
-        }
-        if !needed && !message.updates().is_empty() {
-            ctx.knew_it();
+    /// Counts one send of each hot update toward the stop rule. Used by the rules that ignore feedback.
+    pub(super) fn count_send(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
+        let frozen_round = ctx.frozen_round;
+        for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot && !is_fresh(row, frozen_round)) {
+            self.count_toward_stop(row, ctx);
         }
     }
 
-    /// Schedules a purge for just after the tombstone's grace period ends.
-    pub(super) fn schedule_purge(&self, ctx: &mut Context<'_, Self>, deleted_at: Instant) {
-        let left = (deleted_at + self.grace).since(ctx.now);
-        ctx.set_timer(left + Duration::from_micros(1), Timer::Purge);
+    /// Returns `true` if each contact that a node starts counts toward the stop rule.
+    #[inline]
+    fn counts_contacts(&self) -> bool {
+        self.mode != Direction::Pull && self.is_blind()
     }
 
-    pub(super) fn purge(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
-        for row in node.table.purge(ctx.now, self.grace) {
-            ctx.note(Note::Forgot(row.update));
-            if row.mark.hot {
-                ctx.note(Note::Spreading(false));
-            }
+    /// Returns `true` if every send counts toward the stop rule, without feedback ("blind" in Demers et al.).
+    #[inline]
+    pub(super) fn is_blind(&self) -> bool {
+        !matches!(self.stop, Stop::Never | Stop::Heard(_)) && !self.uses_feedback()
+    }
+
+    /// Counts an incoming contact, and returns `true` if it is within the connection limit.
+    #[inline]
+    pub(super) fn admits(&self, node: &mut Node<V>) -> bool {
+        if self.limit == 0 {
+            return true;
         }
+        node.taken = node.taken.saturating_add(1);
+        u32::from(node.taken) <= self.limit
+    }
+
+    /// Tries another peer after a `Busy` reply, if the node has tries left in this round.
+    pub(super) fn hunt(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
+        if node.hunts > 0 {
+            node.hunts -= 1;
+            self.contact(node, ctx, 1, false);
+        }
+    }
+}
+
+impl<V: Payload> Node<V> {
+    /// Resets the counts of the connection limit.
+    #[inline(always)]
+    fn begin_round(&mut self, hunts: u32) {
+        self.taken = 0;
+        self.hunts = hunts as u16;
+    }
+
+    #[inline(always)]
+    fn has_hot_rumor(&self) -> bool {
+        self.table.rows().iter().any(|row| row.mark.hot)
     }
 }
 

@@ -12,7 +12,7 @@ use gossip_workshop::time::Instant;
 const STORM_DURATION_US: u64 = 120_000_000;
 
 fn declared(protocol: &str) -> RollingRestart {
-    registry::BUILTIN.find(protocol).unwrap().rolling_restart.unwrap()
+    registry::BUILTIN.find(protocol).unwrap().info.rolling_restart.unwrap()
 }
 
 /// Returns a protocol's storm preset, with `gap` microseconds between restarts.
