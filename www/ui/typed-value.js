@@ -34,8 +34,8 @@ function plainNumbers(text, isWhole, locale) {
   if (isWhole) return ungrouped.search(foreign) >= 0 ? null : ungrouped;
   if (!hasDecimalComma) return /\d,\d/.test(ungrouped) ? null : ungrouped;
   if (text.includes(',')) return ungrouped.replace(DECIMAL_COMMA, '$1.$2');
-  // A German “1.500 ms” may be 1500 ms, or the engine's 1.5 ms. No percentage is that large.
-  return ungrouped === unspaced || text.includes('%') ? unspaced : null;
+  // A German “1.500 ms” may be 1500 ms, or the engine's 1.5 ms.
+  return ungrouped === unspaced ? unspaced : null;
 }
 
 /**
@@ -49,7 +49,9 @@ export function typedValue(typed, kind, locale = words.locale) {
   const text = typed.trim();
   // A distribution, such as `lognormal(20ms,0.5)`, has only the engine's syntax.
   if (!NUMERIC_KINDS.includes(kind) || text.includes('(')) return text;
-  const [, kilobytes] = KILOBYTES.exec(text) ?? [];
+  // A share is at most 100%, so a comma in it can only mark decimals.
+  if (kind === 'share') return text.replace(/^(\d*),(?=\d)/, '$1.').replace(/\s+%$/, '%');
+  const [, kilobytes] = (kind === 'int' && KILOBYTES.exec(text)) || [];
   // The page writes no ambiguous capacity: in German, “1.000 kB/s” is a thousand.
   const isWhole = kilobytes ? usesDecimalComma(locale) && !text.includes(',') : kind === 'int';
   const value = plainNumbers(kilobytes ?? text, isWhole, locale);
@@ -57,7 +59,7 @@ export function typedValue(typed, kind, locale = words.locale) {
   if (kilobytes) return Number.isNaN(Number(value)) ? text : String(Math.round(1000 * Number(value)));
   const [, min, minUnit, max, maxUnit] = RANGE.exec(value) ?? [];
   if (min) return `${min}${minUnit || maxUnit}..${max}${maxUnit}`;
-  return value.replace(/^([\d.]+)\s+([a-zµ]+|%)$/, '$1$2');
+  return value.replace(/^([\d.]+)\s+([a-zµ]+)$/, '$1$2');
 }
 
 /**

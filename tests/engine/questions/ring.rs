@@ -55,6 +55,12 @@ fn a_sloppy_quorum_walks_on_to_the_holder_of_a_hint() {
 }
 
 #[test]
+fn an_isolated_node_is_the_fallback_of_every_replica() {
+    let report = at(&mut *begin("protocol riak; nodes 8; at 1s isolate 2; at 100s put 2"), 105_000);
+    assert_eq!(numbers(&report["ring"]["walk"]).last(), Some(&2));
+}
+
+#[test]
 fn faults_and_other_keys_move_no_node() {
     for store in STORES {
         let key = if store == "dynamo" { "cart" } else { "key" };

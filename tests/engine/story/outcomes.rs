@@ -44,6 +44,8 @@ fn a_read_that_is_redirected_to_a_dead_master_has_failed() {
     let lines = replay_until("5s", "protocol redis; nodes 6; at 3s get 6; at 4s kill 2; at 4.5s get 6");
     assert!(lines[0].ends_with("node 2 replied “OK, slot 8058 is served here”"), "{lines:?}");
     assert!(lines[2].ends_with("failed, node 6 replied “MOVED 8058 to node 2”, which did not answer"), "{lines:?}");
+    let lines = replay_until("12s", "protocol redis; nodes 6; at 3s freeze 2; at 4s get 6; at 5s kill 2");
+    assert!(lines[1].ends_with("which did not answer"), "{lines:?}");
 
     // The pings that node 6 goes on sending to node 2 are not the client's request.
     let mut run = begin("protocol redis; nodes 6; at 4s kill 2; at 4.5s get 6");

@@ -49,9 +49,7 @@ test('the title and What if refuse an ambiguous number', async ({ page }) => {
   await expect(page.locator('#title-problem')).toHaveText(AMBIGUOUS);
   await page.keyboard.press('Escape');
   await press(page, english.actions.whatIf[0]);
-  await enterSetting(page, 'loss', '1,500');
-  await expect(page.locator('#what-if .note')).toContainText('1500%');
-  await enterSetting(page, 'loss', '2,5');
+  await enterSetting(page, 'nodes', '1.000');
   await expect(page.locator('#what-if .note')).toHaveText(AMBIGUOUS);
 });
 

@@ -24,7 +24,7 @@ async function layoutAfter(...action) {
   return app.stage.scene.layout;
 }
 
-/** Returns a scenario's scene, and the arcs of its ring in the order of their widths. */
+/** Returns a scenario's scene, and functions that locate a node on its ring. */
 function drawn(scenario, seconds, size = SIZES[0]) {
   const { engine } = play(scenario, seconds);
   const { scene } = stageOf(engine, size, { asks: true, countsAside: size.width > size.height })();
@@ -102,7 +102,10 @@ test('a node that is added during a partition waits on its own side, and the rin
   for (const protocol of STORES) {
     await start(protocol);
     const { members } = await layoutAfter('partition');
-    assert.deepEqual((await layoutAfter('addNode')).members, members, protocol);
+    const { members: after, x, middle } = await layoutAfter('addNode');
+    assert.deepEqual(after, members, protocol);
+    const { sides } = sidesOf(app.run.cuts, 9);
+    assert.equal(x[8] > middle.x, sides[8] === sides[members[1] - 1], protocol);
   }
 });
 
@@ -112,4 +115,12 @@ test('before any write, Kill takes a replica', async () => {
     const { members } = await layoutAfter('kill');
     assert.ok(members.slice(0, 3).some((node) => app.run.acts[0].text === `kill ${node}`));
   }
+});
+
+test('Partition splits the replicas of another key too', async () => {
+  await start('dynamo');
+  await app.command('put 1 cart party', '');
+  await layoutAfter('partition');
+  const { sides } = sidesOf(app.run.cuts, 8);
+  assert.equal(new Set(app.stage.scene.question.store.replicas.map((node) => sides[node - 1])).size, 2);
 });

@@ -17,7 +17,7 @@ async function start(scenario, seconds = 0) {
 const besideStage = () => document.querySelector('.stage-events').textContent.replaceAll('\u00a0', ' ');
 const lastLine = () => app.run.shown.story.lines.at(-1);
 
-test('each write to a store has an item that no replica shows', async () => {
+test('each write to a store has an item that no replica shows, while any is left', async () => {
   for (const protocol of ['riak', 'cassandra', 'dynamo']) {
     await start(`protocol ${protocol}; nodes 6; at 0s put 1`, 5);
     for (let write = 0; write < 15; write += 1) await press('put');
@@ -28,6 +28,14 @@ test('each write to a store has an item that no replica shows', async () => {
     assert.notEqual(items[1], items[0], protocol);
     assert.equal(new Set(items.slice(1)).size, 15, `${protocol}: ${items}`);
   }
+});
+
+test('two nodes that write at once write different items', async () => {
+  await start('protocol riak; nodes 6');
+  await press('put', [1, 2]);
+  await app.run.seek(5e6);
+  const [{ result }] = app.run.shown.story.lines;
+  assert.equal(new Set(result.clients.flatMap(({ values }) => values)).size, 2);
 });
 
 test('after a switch of language, the next update is another word', async () => {
@@ -85,4 +93,6 @@ test('a rumor that dies out shows its messages', async () => {
   await start('protocol rumor; nodes 1000; set clock rounds; set stop counter; set k 2; at 0s inject 1 pizza', 60);
   assert.equal(app.stage.scene.question.yes, 977);
   assert.match(besideStage(), /6,748 messages until it stopped/);
+  await start('protocol rumor; nodes 50; set clock rounds; set loss 100%; set stop sends; set k 4; at 0s inject 1', 9);
+  assert.match(besideStage(), /\b4 messages until it stopped/);
 });

@@ -29,7 +29,6 @@ test('a number is read back as each language writes it', () => {
 test('a separator that could mean two things is refused, and the text is kept', () => {
   const cases = [
     ['en', '1.000', 'int'],
-    ['en', '0,5', 'share'],
     ['en', '1,5 s', 'duration'],
     ['de', '1,000', 'int'],
     ['de', '1.500 ms', 'duration'],
@@ -42,8 +41,11 @@ test('a separator that could mean two things is refused, and the text is kept', 
 });
 
 test('a bare number is a percentage in a share, and keeps the unit of a duration', () => {
-  const shares = ['30', '30 %', ' 0.5', '1', 'many'].map((text) => readSetting(text, 'share').value);
-  assert.deepEqual(shares, ['30%', '30%', '0.5%', '1%', 'many']);
+  const shares = ['30', '30 %', ' 0.5', '0,5', ',5', '1,500', '1', 'many'].map(
+    (text) => readSetting(text, 'share').value,
+  );
+  assert.deepEqual(shares, ['30%', '30%', '0.5%', '0.5%', '0.5%', '1.5%', '1%', 'many']);
+  assert.equal(readSetting('2 kB/s', 'duration', '1s').value, '2 kB/s');
   assert.equal(readSetting('30', 'int', '4').value, '30');
   assert.equal(readSetting('1,500', 'latency', '10ms..100ms').value, '1500ms');
 });

@@ -1,6 +1,6 @@
 /**
- * Hurries to a result that an earlier line of the story is waiting for, or to the expiry of tombstones, once the stage has
- * nothing more to show.
+ * Hurries to a result that an earlier line of the story is waiting for, or to the expiry of tombstones, once the stage
+ * has nothing more to show.
  */
 
 /** @import { Move } from '../../session/playback.js' */

@@ -4,8 +4,8 @@ import { outline } from '../../stage/layout/ellipse.js';
 /** @import { Layout } from '../../stage/layout/layout.js' */
 
 /**
- * The key's gap and those between the first nodes are wider by `extra` gaps, because the arrows are there. Nodes below
- * `minRadius` ems have no room to give.
+ * The key's gap and those between the first nodes are wider by `extra` gaps, because the arrows are there. With a
+ * radius below `minRadius` ems, the gaps stay equal, or the other nodes would shrink until their words vanish.
  */
 const WIDE = { gaps: 3, extra: 0.45, minRadius: 2.6 };
 /** The weight of vertical distances. Tags hang below their nodes, and need some of that height. */
@@ -25,7 +25,7 @@ const SPOTS = [
   [0.8, 1],
   [1, 0.7],
 ];
-/** From a waiting node's center to its nearest neighbor's, in radii. Nodes shrink if they have less than the least. */
+/** From a waiting node's center to its nearest neighbor's, in radii. All nodes shrink to keep `least`. */
 const CLEARANCE = { wanted: 2.6, least: 2.3 };
 
 /**
@@ -54,8 +54,8 @@ function waitingSpots({ x, y, middle, radius }, { rx, ry }, members) {
 }
 
 /**
- * Moves the nodes along their ellipse, into the order of `members`. The top lies between the first and the second, where
- * the wall between two halves stands.
+ * Moves the nodes along their ellipse, into the order of `members`. The top lies between the first and the second,
+ * where the wall between two halves stands.
  * @param {Layout} layout
  * @param {number[] | undefined} members
  * @param {ArrayLike<number>} [sides] Each node's side of a partition.

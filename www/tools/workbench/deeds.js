@@ -66,12 +66,17 @@ function deedAction(app, find, isMain) {
     can: ({ run }) => run.shown.up > 0 && find() !== undefined,
     name: () => deedName(deed()),
     help: () => deed().help,
-    act: (_, nodes = someone(app, deed().name), item = newItem(app, deed())) => app.gate.now('deed', deed(), nodes, item && `item ${item}`),
+    act: (_, nodes = someone(app, deed().name), item = newItem(app, deed(), nodes)) => app.gate.now('deed', deed(), nodes, item && `item ${item}`),
   };
 }
 
-/** @type {(app: App, deed: Deed) => string} Left to itself, a node may write an item that is there already. */
-const newItem = ({ run }, { name }) => (name === 'put' && run.protocol.items.length > 0 ? nextItemIn(run) : '');
+/**
+ * Returns the item for a write at one node, which might otherwise repeat one that is there already. Several nodes that
+ * write at once choose their own items, so that the writes conflict.
+ * @type {(app: App, deed: Deed, nodes: number[]) => string}
+ */
+const newItem = ({ run }, { name }, nodes) =>
+  name === 'put' && nodes.length === 1 && run.protocol.items.length > 0 ? nextItemIn(run) : '';
 
 /** Commands that only some take, by the group of these: others answer with an error. @type {Readonly<Record<string, string>>} */
 const TAKEN_BY = Object.freeze({ failover: 'replica', takeover: 'replica', 'move-slots': 'master' });

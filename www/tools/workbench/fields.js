@@ -33,7 +33,10 @@ function textInput(field, change) {
     if (event.key === 'ArrowUp' || event.key === 'ArrowDown') step(event.key === 'ArrowUp' ? 1 : -1);
   };
   const onChange = (/** @type {Event} */ event) => {
-    const typed = readSetting(inputOf(event).value, kind, value);
+    const input = inputOf(event);
+    // A bare number takes the unit of the last value that was not refused.
+    if (!problem) input.dataset.accepted = value;
+    const typed = readSetting(input.value, kind, input.dataset.accepted);
     change(name, typed.value, typed.problem);
   };
   // A refused value stays as its error quotes it.

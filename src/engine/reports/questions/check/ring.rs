@@ -43,8 +43,13 @@ fn walk(world: &dyn World, observer: NodeId, key: &str, ring: &[NodeId]) -> Opti
     }
     // Without a sloppy quorum, the coordinator keeps the hints, wherever it is on the ring.
     let is_sloppy = world.mechanisms().quorums.is_some_and(|quorums| quorums.sloppy);
-    // A former replica holds hints too, but owes its copy to every replica.
-    let is_fallback = |node: &NodeId| (1..replicas.max(2)).contains(&world.hint_owners(*node, key).len());
+    let is_fallback = |node: &NodeId| {
+        let owners = world.hint_owners(*node, key);
+        let can_reach = |owner: &NodeId| world.is_running(*owner) && world.are_linked(*node, *owner);
+        // A former replica holds hints too. It owes its copy to every replica, including those that it can reach.
+        let is_handing_over = owners.len() == replicas && owners.iter().any(can_reach);
+        !owners.is_empty() && !is_handing_over
+    };
     let last_fallback = nodes.iter().rposition(|node| is_sloppy && is_fallback(node));
     nodes.truncate(last_fallback.map_or(replicas, |index| replicas.max(index + 1)));
     Some(nodes)

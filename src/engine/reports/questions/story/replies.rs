@@ -32,7 +32,8 @@ impl Awaited {
     /// Returns whether this command may still get a reply that cannot be confused with a later command's.
     fn may_get_reply(&self, world: &dyn World) -> bool {
         match self.redirect {
-            Some((sender, _)) => world.is_arriving(&|from, to| from == sender && self.nodes.contains(&to)),
+            Some((_, StoryResult::Reply { is_dead_end: true, .. })) => false,
+            Some((sender, _)) => world.is_undelivered(&|from, to, _| from == sender && self.nodes.contains(&to)),
             None => self.nodes.iter().any(|node| self.is_deferred && world.is_up(*node) || world.has_held_input(*node)),
         }
     }
