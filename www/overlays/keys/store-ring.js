@@ -10,80 +10,72 @@ import { outline } from '../../stage/layout/ellipse.js';
 const WIDE = { gaps: 3, extra: 0.45, minRadius: 2.6 };
 /** The weight of vertical distances. Tags hang below their nodes, and need some of that height. */
 const TAGGED_STRETCH = 0.75;
-/** The corners of the box around the ring, in order of preference. The key and its replicas are at the top. */
+/** Only in its corners does the stage have room outside the ring, and the one beside the key stays free. */
 const CORNERS = [
   [-1, 1],
   [1, 1],
   [1, -1],
-  [-1, -1],
 ];
-/** Where a node may wait near a corner, as shares of the ring's half axes. */
-const SPOTS = [
-  [1, 1],
-  [0.9, 1],
-  [1, 0.85],
-  [0.8, 1],
-  [1, 0.7],
-];
-/** From a waiting node's center to its nearest neighbor's, in radii. All nodes shrink to keep `least`. */
-const CLEARANCE = { wanted: 2.6, least: 2.3 };
+/**
+ * A node waits at the edge beyond its empty place, moved by this share toward the corner. Less would leave it on the
+ * ring's line, and more would crowd a neighbor.
+ */
+const CORNER_PULL = 0.25;
 
 /**
- * Returns a spot near each corner, the roomiest first.
+ * Returns one place on the ellipse for each node, relative to its middle. The top lies between the first and the
+ * second, where the wall between two halves stands.
  * @param {Layout} layout
  * @param {NonNullable<Layout['track']>} track
- * @param {number[]} members
  */
-function waitingSpots({ x, y, middle, radius }, { rx, ry }, members) {
-  /** @type {(a: { room: number }, b: { room: number }) => number} */
-  const byRoom = (a, b) => b.room - a.room;
-  const bestSpots = CORNERS.map(([right, down]) => {
-    const spots = SPOTS.map(([across, along]) => {
-      const spot = { x: middle.x + right * across * rx, y: middle.y + down * along * ry };
-      const distances = members.map((node) => Math.hypot(x[node - 1] - spot.x, y[node - 1] - spot.y));
-      const nearest = Math.min(...distances);
-      return {
-        ...spot,
-        room: Math.min(CLEARANCE.wanted * radius, nearest),
-        neighbor: members[distances.indexOf(nearest)],
-      };
-    });
-    return spots.sort(byRoom)[0];
+function placesOn({ count, radius, letters }, track) {
+  const points = outline(track, TAGGED_STRETCH);
+  const length = points[points.length - 1].distance;
+  const extra = radius >= WIDE.minRadius * letters ? WIDE.extra : 0;
+  const gapsBefore = (/** @type {number} */ index) => index + extra * Math.min(index, WIDE.gaps);
+  return Array.from({ length: count }, (_, index) => {
+    const share = ((gapsBefore(index) - gapsBefore(0.5)) / (gapsBefore(count) + extra) + 1) % 1;
+    return points.find(({ distance }) => distance >= share * length) ?? points[0];
   });
-  return bestSpots.sort(byRoom);
 }
 
 /**
- * Moves the nodes along their ellipse, into the order of `members`. The top lies between the first and the second,
- * where the wall between two halves stands.
+ * Moves the nodes along their ellipse, into the order of `members`. Every other node waits near a corner on its own
+ * side of a partition, and the ring leaves the nearest place empty to make room for it.
  * @param {Layout} layout
  * @param {number[] | undefined} members
  * @param {ArrayLike<number>} [sides] Each node's side of a partition.
  * @returns {Layout}
  */
 export function placeOnStoreRing(layout, members, sides = []) {
-  const { track, middle, radius } = layout;
-  if (!members || !track || !layout.isEllipse || layout.count - members.length > CORNERS.length) return layout;
-  const points = outline(track, TAGGED_STRETCH);
-  const length = points[points.length - 1].distance;
-  const extra = radius >= WIDE.minRadius * layout.letters ? WIDE.extra : 0;
-  const gapsBefore = (/** @type {number} */ place) => place + extra * Math.min(place, WIDE.gaps);
+  const { track, middle, count } = layout;
+  if (!members || !track || !layout.isEllipse || count - members.length > CORNERS.length) return layout;
+  const places = placesOn(layout, track);
+  const corners = CORNERS.map(([right, down]) => {
+    const distanceTo = (/** @type {typeof places[0]} */ { x, y }) =>
+      Math.hypot(x / track.rx - right, y / track.ry - down);
+    const nearest = places.reduce((best, place) => (distanceTo(place) < distanceTo(best) ? place : best));
+    const toEdge = Math.min(track.rx / Math.abs(nearest.x), track.ry / Math.abs(nearest.y));
+    const x = CORNER_PULL * right * track.rx + (1 - CORNER_PULL) * toEdge * nearest.x;
+    const y = CORNER_PULL * down * track.ry + (1 - CORNER_PULL) * toEdge * nearest.y;
+    // The first member stands left of the top, and the second right of it.
+    return { x, y, nearest, side: sides[members[right > 0 ? 1 : 0] - 1] };
+  });
   const [x, y] = [layout.x.slice(), layout.y.slice()];
-  for (const [place, node] of members.entries()) {
-    const share = ((gapsBefore(place) - gapsBefore(0.5)) / (gapsBefore(members.length) + extra) + 1) % 1;
-    const point = points.find(({ distance }) => distance >= share * length) ?? points[0];
-    x[node - 1] = middle.x + point.x;
-    y[node - 1] = middle.y + point.y;
+  /** @type {(node: number, place: { x: number, y: number }) => void} */
+  const put = (node, place) => {
+    x[node - 1] = middle.x + place.x;
+    y[node - 1] = middle.y + place.y;
+  };
+  const free = new Set(places);
+  for (let node = 1; node <= count; node += 1) {
+    if (members.includes(node)) continue;
+    const onOwnSide = corners.findIndex(({ side }) => side === sides[node - 1]);
+    const [corner] = corners.splice(Math.max(0, onOwnSide), 1);
+    free.delete(corner.nearest);
+    put(node, corner);
   }
-  const placed = { ...layout, x, y, members };
-  const spots = waitingSpots(placed, track, members);
-  const outsiders = [...x.keys()].filter((index) => !members.includes(index + 1));
-  for (const index of outsiders) {
-    const onOwnSide = spots.findIndex(({ neighbor }) => sides[neighbor - 1] === sides[index]);
-    const [spot] = spots.splice(Math.max(0, onOwnSide), 1);
-    x[index] = spot.x;
-    y[index] = spot.y;
-    placed.radius = Math.min(placed.radius, spot.room / CLEARANCE.least);
-  }
-  return placed;
+  const onRing = [...free];
+  for (const [index, node] of members.entries()) put(node, onRing[index]);
+  return { ...layout, x, y, members };
 }

@@ -1,4 +1,4 @@
-/** One handler call of a Python program, as `src/stepper.rs` traces it. Times are microseconds. */
+/** One handler call of a Python program, as `src/grade/stepper.rs` traces it. Times are microseconds. */
 import type * as Rust from '../../engine/generated.js';
 
 export type CallFocus = Rust.Focus;
