@@ -1,6 +1,6 @@
 //! The protocols that can run as real processes.
 
-use gossip_workshop::member::Entry;
+use gossip_workshop::host::erased::Entry;
 use gossip_workshop::protocols::anti_entropy::AntiEntropy;
 use gossip_workshop::protocols::central::Central;
 use gossip_workshop::protocols::heartbeat::Heartbeat;
@@ -30,7 +30,7 @@ mod tests {
     use super::*;
     use gossip_workshop::dice::{Dice, Purpose};
     use gossip_workshop::host::Times;
-    use gossip_workshop::member::{Member, Wish};
+    use gossip_workshop::host::erased::{Member, Wish};
     use gossip_workshop::protocol::{NodeId, Order, Start};
     use gossip_workshop::settings::Setup;
     use gossip_workshop::time::Instant;

@@ -4,7 +4,7 @@ use crate::address_book::AddressBook;
 use crate::args::{ClusterArgs, read_program};
 use crate::clock::Clock;
 use crate::protocols::PROTOCOLS;
-use gossip_workshop::member::{Entry, Member, Wish};
+use gossip_workshop::host::erased::{Entry, Member, Wish};
 use gossip_workshop::protocol::{NodeId, Start, TopologyUse};
 use gossip_workshop::registry::Problems;
 use gossip_workshop::settings::{Settings, Setup};

@@ -66,7 +66,7 @@ pub struct Stage {
     pub variants: Vec<usize>,
     /// The setup of each variant.
     pub setups: Vec<Setup>,
-    /// When each run ends, in the syntax of [`Until`](crate::lab::Until).
+    /// When each run ends, in the syntax of [`Until`](crate::sim::query::Until).
     pub until: String,
     /// The first seed.
     pub first: u32,

@@ -2,16 +2,18 @@
 
 use super::replies::Cell;
 use super::{from_js, problems, refusal, registry, to_js};
-use crate::forecast;
 use crate::knob::Problem;
+use crate::lab;
 use crate::lab::grid::{self, Axis};
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::lab::what_if::Measured;
-use crate::lab::{self, Digest, Outcome, Plan, Until};
+use crate::lab::{Digest, Outcome, Plan};
 use crate::protocol::NodeId;
 use crate::registry::default_write::default_end;
+use crate::registry::forecast;
 use crate::settings::Setup;
+use crate::sim::query::Until;
 use crate::topology::edge_list;
 use js_sys::Float64Array;
 use serde::Deserialize;

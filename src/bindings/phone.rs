@@ -2,8 +2,8 @@
 
 use super::{from_js, instant, refusal, to_js};
 use crate::host::Times;
+use crate::host::relayed::Relayed;
 use crate::knob::Problem;
-use crate::relayed::Relayed;
 use wasm_bindgen::prelude::*;
 
 /// A real node on a phone. `wall_us` is microseconds since the Unix epoch, and `steady_us` is monotonic microseconds.

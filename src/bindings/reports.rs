@@ -1,8 +1,8 @@
 //! State cards, gauges and graphs for JavaScript. `www/views/reports.d.ts` describes queries and results.
 
 use super::{Workshop, instant, refusal, set_field, to_js};
-use crate::engine::reports::questions::ActionQuestion;
 use crate::engine::reports::{Query, Reports};
+use crate::explain::ActionQuestion;
 use crate::knob::Problem;
 use js_sys::{Array, Reflect, Uint8Array, Uint16Array};
 use serde::Serialize;

@@ -1,8 +1,8 @@
 //! Stepping through a Python program, for JavaScript.
 
 use super::{Workshop, refusal, to_js};
+use crate::grade::stepper::find_call;
 use crate::knob::Problem;
-use crate::stepper::find_call;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]

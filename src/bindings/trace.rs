@@ -2,7 +2,9 @@
 
 use super::{Workshop, instant, refusal, to_js};
 use crate::engine::trace::Trace;
-use crate::engine::why::{self, About, Why};
+use crate::engine::why;
+use crate::engine::why::Why;
+use crate::explain::causes::About;
 use crate::protocol::NodeId;
 use wasm_bindgen::prelude::*;
 

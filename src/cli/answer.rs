@@ -1,9 +1,9 @@
 //! Formats, as text and as JSON, how the cluster reacted to a run's latest action.
 //!
-//! See [`questions`](crate::engine::reports::questions) for the terms *question*, *subject* and *answer*.
+//! See [`questions`](crate::explain) for the terms *question*, *subject* and *answer*.
 
 use super::args::PlanArgs;
-use crate::engine::reports::questions::{
+use crate::explain::{
     ActionQuestion, Awareness, ClientVerdict, Conclusion, Gap, GapKind, MergedWrites, NodeAnswer, QuestionAction,
     QuestionKind, QuestionOutcome, QuestionSide, QuestionState, StepId, StoreClient, StoreWrite, Waiting,
 };

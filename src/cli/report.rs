@@ -1,10 +1,11 @@
 //! Shared helpers for describing runs, as JSON and as text.
 
-use crate::engine::reports::questions::{Conclusion, StoryEvent};
-use crate::lab::{Ending, Outcome, Until};
+use crate::explain::{Conclusion, StoryEvent};
+use crate::lab::Outcome;
 use crate::registry::Registry;
 use crate::settings::Setup;
 use crate::sim::command::{Command, Timed};
+use crate::sim::query::{Ending, Until};
 use crate::topology::node_names;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;

@@ -10,12 +10,12 @@ use super::report::{
 };
 use super::time_series::TimeSeries;
 use super::{Failure, table};
-use crate::engine::reports::Estimates;
-use crate::engine::reports::questions::Conclusion;
+use crate::explain::{Conclusion, Estimates};
 use crate::lab::metrics::{METRICS, Metric, Unit};
-use crate::lab::{Digest, Ending, Outcome};
+use crate::lab::{Digest, Outcome};
 use crate::registry::Registry;
 use crate::settings::Setup;
+use crate::sim::query::Ending;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::Write;

@@ -1,14 +1,14 @@
 //! Formats a run's story (its actions and their results) as text and as JSON.
 
 use super::answer::{because, merged, missing_path, writes};
-use crate::engine::CommandView as Command;
-use crate::engine::reports::questions::{
+use crate::explain::{
     ClientVerdict, LossCause, NodeRole, NodeSet, QuestionAction as Action, QuestionKind as Kind, QuestionOutcome,
     RefusalCause, StoreClient, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult,
     Takeover, Waiting,
 };
 use crate::protocol::NodeId;
 use crate::report::Reason;
+use crate::sim::command::view::CommandView as Command;
 use serde_json::Value;
 
 /// The names of the JSON fields that hold a time, at any depth within a line of the story.

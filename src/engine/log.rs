@@ -1,8 +1,8 @@
 //! Formats the recorder's log as English text.
 
 use crate::observe::recorder::{Event, Line, Recorder};
-use crate::observe::{Effectiveness, Fate, Occasion};
-use crate::protocol::{Belief, Means, MessageKind, NodeId, Protocol, Range, Update};
+use crate::observe::{Fate, Occasion};
+use crate::protocol::{Belief, Effectiveness, Means, MessageKind, NodeId, Protocol, Range, Update};
 use crate::sim::Simulation;
 use serde::Serialize;
 

@@ -1,9 +1,9 @@
 //! Looks up a single message and its outcome, for a user who is following it.
 
 use super::log::LogLine;
+use crate::engine::frame::fate_of;
 use crate::observe::Fate;
 use crate::observe::flights::Flight;
-use crate::observe::frame::fate_of;
 use crate::observe::recorder::{Event, Line, Recorder};
 use crate::time::Instant;
 use serde::Serialize;
@@ -33,7 +33,7 @@ pub struct MessageView {
     pub to: u32,
     /// Position in the protocol's list of message kinds.
     pub kind: u8,
-    /// The delivery outcome, encoded as in [`Frame::fate`](crate::observe::frame::Frame::fate).
+    /// The delivery outcome, encoded as in [`Frame::fate`](crate::engine::frame::Frame::fate).
     pub fate: u8,
     /// Whether the message carries the update that the page is highlighting.
     pub carries: bool,

@@ -3,10 +3,10 @@
 use super::file::Schedule;
 use super::run::Run;
 use super::{Challenge, Failure, Gap, Plan, Row, explain};
+use crate::grade::stepper::CallQuery;
 use crate::protocols::program;
 use crate::registry::Problems;
 use crate::sim::scenario;
-use crate::stepper::CallQuery;
 use crate::time::Instant;
 use crate::{dice, text};
 use serde::Serialize;
@@ -102,7 +102,7 @@ pub struct TestResult {
     pub onset: Option<f64>,
     /// The last lines that the failing node printed.
     pub printed: Vec<String>,
-    /// A query for the handler call to blame in the failing run; see [`find_call`](crate::stepper::find_call).
+    /// A query for the handler call to blame in the failing run; see [`find_call`](crate::grade::stepper::find_call).
     pub call: Option<CallQuery>,
     /// The line of the Python error that crashed a node in the failing run.
     pub error_line: Option<u32>,

@@ -1,9 +1,9 @@
 //! A violated requirement.
 
+use crate::grade::stepper::{CallQuery, Focus};
 use crate::protocol::{NodeId, Update};
 use crate::protocols::program::key;
 use crate::protocols::program::monitor::Sent;
-use crate::stepper::{CallQuery, Focus};
 use crate::time::Instant;
 
 /// A violated requirement, with its explanation.

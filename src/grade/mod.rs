@@ -17,6 +17,7 @@ mod plan;
 mod property;
 mod rules;
 mod run;
+pub mod stepper;
 pub mod table;
 
 pub use crate::protocols::program::error_line;

@@ -9,7 +9,7 @@ use super::store::{Comparison, Entry, Store};
 use super::table::{Keys, Table, Told};
 use super::tombstone::Cell;
 use super::{Stored, Value, writes};
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::report::{Card, Causality, Counter, Item, MerkleStep, Row, Section, Status};
 
 /// The bits of a writer's ID in a stored version vector that hold its node number. The higher bits hold an epoch.

@@ -1,7 +1,7 @@
 //! Hinted handoff: writes that a node holds until their owner is reachable (Dynamo 2007, section 4.6).
 
 use super::Merge;
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

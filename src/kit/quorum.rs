@@ -6,7 +6,7 @@
 //!   asked                            A       C   D         D is the fallback for B: a sloppy quorum
 //! ```
 
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::report::Count;
 use smallvec::SmallVec;
 

@@ -11,7 +11,7 @@
 //! members. All nodes can therefore share one ring, even when their membership views differ.
 
 use crate::dice::{Dice, Purpose, mix};
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use smallvec::SmallVec;
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -14,7 +14,7 @@ use super::merkle_tree::{Finding, INDEX_BYTES, MerkleTree, Shown, bucket_of};
 use super::ring::place;
 use super::siblings::Siblings;
 use super::{Merge, Stored};
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::report::{Merkle, MerkleEntry};
 use std::collections::BTreeMap;
 use std::rc::Rc;

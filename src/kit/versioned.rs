@@ -5,7 +5,7 @@ use super::hints::Hints;
 use super::last_writer::LastWriter;
 use super::siblings::Siblings;
 use super::store::Store;
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::report::{Holding, Version};
 use crate::time::Instant;
 use std::cmp::Ordering;

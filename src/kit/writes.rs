@@ -6,7 +6,7 @@
 use super::Value;
 use super::content::{self, Merged, Payload};
 use super::table::{Table, Told};
-use crate::names::{NodeId, Update};
+use crate::ids::{NodeId, Update};
 use std::collections::BTreeSet;
 
 /// The number of writes after which a writer's values run into those of the next node.

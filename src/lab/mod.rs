@@ -4,72 +4,30 @@
 //! [`metrics`]. A sweep also varies the settings over a [`grid`], and a [`summary`] gives each metric's distribution.
 
 pub mod classroom;
-pub(crate) mod cluster;
-mod detection_time;
-mod ending;
-pub(crate) mod facts;
 pub mod failure;
 pub mod grid;
 pub mod metrics;
 pub mod summary;
+pub mod theory;
 mod trials;
 #[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub(crate) mod unfinished;
 pub mod what_if;
 
-pub(crate) use detection_time::DetectionTime;
-pub(crate) use ending::{ending_for, has_spread_ended};
+use crate::sim::query::{Ending, Until};
 #[cfg(feature = "cli")]
 pub(crate) use trials::sprint;
 pub use trials::{drive, finish, trials};
 
-use crate::knob::{Problem, nearest, parse_duration};
 use crate::protocol::Protocol;
 use crate::settings::Settings;
 use crate::sim::command::{Command, Timed};
 use crate::time::{Duration, Instant};
 use metrics::Values;
-use serde::{Deserialize, Serialize};
-use std::str::FromStr;
 
 /// The default limit, in rounds, for a run whose end condition may never be met. That is about 500 times what push
 /// gossip needs in a mesh of 1,000 nodes. A long line of nodes may need more.
 pub const CAP_ROUNDS: u64 = 10_000;
-
-/// The condition that ends a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Until {
-    /// The run reaches this time.
-    Time(Instant),
-    /// All commands have run, and every live node has every update.
-    All,
-    /// All commands have run, no node is spreading an update, and no message in flight carries one.
-    Quiet,
-    /// All commands have run, and every live node considers every crashed node dead.
-    Detected,
-}
-
-impl FromStr for Until {
-    type Err = Problem;
-
-    /// Parses a time such as `60s`, or `all`, `quiet` or `detected`.
-    fn from_str(text: &str) -> Result<Self, Problem> {
-        match text {
-            "all" => Ok(Self::All),
-            "quiet" => Ok(Self::Quiet),
-            "detected" => Ok(Self::Detected),
-            _ => {
-                let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
-                time.map(|time| Self::Time(Instant::ZERO + time)).ok_or_else(|| {
-                    let hint =
-                        nearest(text, ["all", "quiet", "detected"]).map(|near| format!(" Did you mean “{near}”?"));
-                    let expected = "Expected all, quiet, detected or a time such as 60s (up to 100 years)";
-                    Problem::new("until", format!("{expected}, not “{text}”.{}", hint.unwrap_or_default()))
-                })
-            }
-        }
-    }
-}
 
 /// When to end a run, and which digest to compute.
 #[derive(Clone, Copy, Debug, Default)]
@@ -108,22 +66,6 @@ impl Plan {
             Until::All | Until::Quiet | Until::Detected => Instant::ZERO + self.cap.unwrap_or(round * CAP_ROUNDS),
         }
     }
-}
-
-/// Why a run ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Ending {
-    /// Every live node had every update.
-    All,
-    /// No node was spreading an update anymore.
-    Quiet,
-    /// Every live node considered every crashed node dead.
-    Detected,
-    /// The requested end time was reached.
-    Time,
-    /// The time limit was reached before the end condition was met.
-    Cap,
 }
 
 /// The result of a run.

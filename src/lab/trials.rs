@@ -1,13 +1,13 @@
 //! Runs a scenario once per seed, using the protocol's fast path if it has one.
 
-use super::ending::{ending, has_reached_neighbors, may_miss_nodes};
-use super::facts::is_reviving;
 use super::metrics::{self, Scale};
-use super::{Digest, Ending, Outcome, Plan, Until};
+use super::{Digest, Outcome, Plan};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use crate::observe::Bare as TrialObserver;
+use crate::sim::query::predicates::is_reviving;
+use crate::sim::query::{Ending, Until, ending, has_reached_neighbors, may_miss_nodes};
 // The browser build reuses the recorder as its observer. Another observer type would compile a second simulator for
 // each protocol, which is not worth the code size.
 #[cfg(target_arch = "wasm32")]

@@ -3,8 +3,8 @@
 use super::accusations::Accusations;
 use super::flights::{Attempt, Flight, Flights};
 use super::series::{Sample, Series, spread};
-use super::{Effectiveness, Fate, Observer, Occasion, Tally};
-use crate::protocol::{Belief, Means, NodeId, Update};
+use super::{Fate, Observer, Occasion, Tally};
+use crate::protocol::{Belief, Effectiveness, Means, NodeId, Update};
 use crate::time::{Duration, Instant};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 

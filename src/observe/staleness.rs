@@ -71,7 +71,7 @@ impl Staleness {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::names::{NodeId, Update};
+    use crate::ids::{NodeId, Update};
 
     fn at(seconds: u64) -> Instant {
         Instant::from_micros(seconds * 1_000_000)

@@ -3,7 +3,7 @@
 use super::reply::{CommandReply, CurrentCommand};
 use super::{Belief, Connection, Limit, Limits, Mark, NodeId, Protocol, Range, Update};
 use crate::dice::Dice;
-use crate::names::CommandId;
+use crate::ids::CommandId;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::rc::Rc;

@@ -28,7 +28,7 @@
 //!   sending.
 //! - Never send a message from a node to itself.
 //! - Be deterministic: do not depend on hash map order, memory addresses or the system clock. Rewinding and shared URLs
-//!   replay a run from its seed. The tests in `src/contract/` check for this.
+//!   replay a run from its seed. The tests in `src/registry/contract/` check for this.
 
 mod connection;
 mod context;
@@ -43,8 +43,8 @@ mod sprint;
 pub use crate::belief::Belief;
 use crate::belief::{Census, Opinion};
 use crate::fingerprint::Fingerprint;
+pub use crate::ids::{CommandId, NodeId, Update};
 use crate::knob::{Problem, Zero};
-pub use crate::names::{CommandId, NodeId, Update};
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 pub use connection::Connection;

@@ -1,6 +1,6 @@
 //! A node's replies to the commands of clients and operators.
 
-use crate::names::CommandId;
+use crate::ids::CommandId;
 use std::rc::Rc;
 
 /// What a node tells a client or an operator.

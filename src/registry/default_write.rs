@@ -1,9 +1,10 @@
 //! Gives a run without a write something to measure. The command line and the page's Lab share these rules.
 
 use super::Registry;
-use crate::lab::{self, Until};
+use crate::lab;
 use crate::settings::{Setup, command_name};
 use crate::sim::command::Timed;
+use crate::sim::query::Until;
 use crate::time::{Duration, Instant};
 
 /// How long a program without writes runs after the last command: it has no update to wait for.

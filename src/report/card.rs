@@ -2,7 +2,7 @@
 
 use super::{MerkleStep, default_id};
 use crate::belief::Belief;
-use crate::names::{NodeId, Update};
+use crate::ids::{NodeId, Update};
 use serde::Serialize;
 
 /// A node's state or a message's contents, as a titled list of rows for display.

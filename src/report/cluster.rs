@@ -1,7 +1,7 @@
 //! Cluster-level reports: a protocol's category, the purpose of its commands, its elections and its quorums. The engine
 //! uses them to judge the outcome of a user's action.
 
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use serde::Serialize;
 
 /// A protocol's main purpose, by which the page's menu groups protocols.

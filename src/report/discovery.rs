@@ -1,6 +1,6 @@
 //! Service discovery: which node runs which service, and what a lookup finds.
 
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::time::Instant;
 use serde::Serialize;
 

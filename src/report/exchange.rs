@@ -1,7 +1,7 @@
 //! Describes one message of an anti-entropy exchange, and what its receiver finds in it.
 
 use super::Card;
-use crate::names::Update;
+use crate::ids::Update;
 use serde::Serialize;
 
 /// What a message of an exchange carries.

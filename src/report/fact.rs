@@ -1,6 +1,6 @@
 //! Facts about one node, each with a stable id and typed values beside its English text.
 
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use serde::Serialize;
 
 /// One labeled line of a node's state in the inspector panel. Code should select a line by `id` and read its typed

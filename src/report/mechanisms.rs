@@ -1,7 +1,7 @@
 //! The facts about a protocol that hold until a setting or the cluster's size changes.
 
 use super::{Detector, Direction, Quorums, Services, StopRule};
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::settings::Settings;
 use crate::time::Duration;
 

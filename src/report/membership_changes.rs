@@ -1,7 +1,7 @@
 //! Joins, leaves and manual failovers that take several steps.
 
 use super::Intent;
-use crate::names::NodeId;
+use crate::ids::NodeId;
 
 /// One node's view of the joins, leaves and manual failovers that are under way.
 #[allow(unused_variables)]

@@ -48,7 +48,7 @@ pub(crate) use trade_off::common;
 pub use trade_off::{Cap, Impact, Role, TradeOff, Trend};
 pub use version::{Holding, Version};
 
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 

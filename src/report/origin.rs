@@ -1,6 +1,6 @@
 //! The original cause of an event that is replayed from a recording of real nodes.
 
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::time::Instant;
 
 /// The original cause of an event in a recording of real nodes. One handler call may replay several recorded events, so

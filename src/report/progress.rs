@@ -1,6 +1,6 @@
 //! A node's pending timeouts, and the replies or votes that it is collecting.
 
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::time::Duration;
 use serde::Serialize;
 

@@ -1,7 +1,7 @@
 //! The clients' view of a cluster: its availability, and the outcomes of their requests.
 
 use super::{Reason, Version, Wait};
-use crate::names::NodeId;
+use crate::ids::NodeId;
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 use std::collections::BTreeMap;

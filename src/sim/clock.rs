@@ -9,8 +9,8 @@
 //! The last two are the *round-based* clocks. Under them, messages take no time.
 
 use crate::dice::{self, Dice, Purpose};
+use crate::ids::NodeId;
 use crate::knob::{Kind, Knob};
-use crate::names::NodeId;
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use rand::seq::SliceRandom;

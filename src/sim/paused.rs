@@ -4,7 +4,7 @@
 
 use super::command::Command;
 use super::{RareEvent, Simulation};
-use crate::names::CommandId;
+use crate::ids::CommandId;
 use crate::observe::Observer;
 use crate::observe::event::Event;
 use crate::protocol::{NodeId, Order, Protocol, Request, Update};

@@ -1,7 +1,7 @@
 //! The JSON form in which the web page receives commands.
 
-use gossip_workshop::engine::CommandView;
 use gossip_workshop::sim::command::Command;
+use gossip_workshop::sim::command::view::CommandView;
 use serde_json::{Value, json};
 
 fn view(text: &str) -> Value {

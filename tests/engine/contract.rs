@@ -1,10 +1,9 @@
-//! The built-in protocols satisfy the contract in `src/contract/`.
+//! The built-in protocols satisfy the contract in `src/registry/contract/`.
 
-use gossip_workshop::contract;
 use gossip_workshop::knob::{Kind, Knob};
 use gossip_workshop::lab::{self, Plan};
 use gossip_workshop::protocols::mail::Mail;
-use gossip_workshop::registry::{self, REGISTRY, Registry};
+use gossip_workshop::registry::{self, REGISTRY, Registry, contract};
 use gossip_workshop::settings::Settings;
 use gossip_workshop::sim::scenario;
 

@@ -4,9 +4,10 @@ use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::log::LogLine;
 use gossip_workshop::lab::metrics::METRICS;
-use gossip_workshop::lab::{Ending, Outcome, Plan};
+use gossip_workshop::lab::{Outcome, Plan};
 use gossip_workshop::protocol::Belief;
 use gossip_workshop::registry;
+use gossip_workshop::sim::query::Ending;
 use gossip_workshop::sim::scenario::{self, VERSION};
 use gossip_workshop::time::Instant;
 

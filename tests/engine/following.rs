@@ -1,9 +1,9 @@
 //! The engine data that lets the web page follow one message and show when each node next gossips.
 
 use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::frame::{Frame, bits, ended};
 use gossip_workshop::engine::message::{MessageView, Name};
 use gossip_workshop::observe::Fate;
-use gossip_workshop::observe::frame::{Frame, bits, ended};
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::{Duration, Instant};

@@ -1,7 +1,7 @@
 //! Published formulas that only the tests use. Each has its source, and is checked against the authors' figures.
 
 use gossip_workshop::dice::{exp, ln, pow};
-use gossip_workshop::theory::laws::final_size;
+use gossip_workshop::lab::theory::laws::final_size;
 use std::f64::consts::E;
 
 /// Returns the fraction of the variance left after a cycle of averaging in which each node starts one exchange, in a

@@ -2,7 +2,8 @@
 
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::trace::{Delivery, Trace};
+use gossip_workshop::engine::trace::Trace;
+use gossip_workshop::explain::causes::Delivery;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;

@@ -1,11 +1,11 @@
-//! The Code view's pseudocode listings match real runs. `src/contract/` has the checks that apply to any protocol.
+//! The Code view's pseudocode listings match real runs. `src/registry/contract/` has the checks that apply to any protocol.
 
 mod snapshots;
 
-use gossip_workshop::contract::check_conditions;
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::reports::code::{CodeTrace, LineView, ListingView};
 use gossip_workshop::protocol::NodeId;
+use gossip_workshop::registry::contract::check_conditions;
 use gossip_workshop::registry::{REGISTRY, Registry};
 use gossip_workshop::report::default_id;
 use gossip_workshop::report::listing::Trigger;

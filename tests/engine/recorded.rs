@@ -1,8 +1,8 @@
 //! Recordings of real nodes: they play while lines are still being appended, and replay to the same digest.
 
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::QuestionAction;
 use gossip_workshop::engine::why::Why;
+use gossip_workshop::explain::QuestionAction;
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;

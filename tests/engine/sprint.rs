@@ -1,9 +1,9 @@
 //! The fast paths give exactly the general engine's results. They are a protocol's specialized loop for simple runs
 //! (`Sprint`), and counting redundant messages without delivering them.
 
+use gossip_workshop::engine::frame::Frame;
 use gossip_workshop::fingerprint::Fingerprint;
-use gossip_workshop::lab::{Plan, Until, drive};
-use gossip_workshop::observe::frame::Frame;
+use gossip_workshop::lab::{Plan, drive};
 use gossip_workshop::observe::recorder::Recorder;
 use gossip_workshop::observe::{Bare, Tally};
 use gossip_workshop::protocol::{Course, NodeId, Protocol};
@@ -11,6 +11,7 @@ use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
+use gossip_workshop::sim::query::Until;
 use gossip_workshop::time::{Duration, Instant};
 
 fn setup(nodes: u32, seed: u32, writer: u32, knobs: &[(&str, &str)]) -> Setup {

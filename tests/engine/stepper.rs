@@ -1,12 +1,12 @@
 //! Stepping through the handler calls of a Python program.
 
 use gossip_workshop::engine::Engine;
+use gossip_workshop::grade::stepper::{Call, CallQuery, Direction, Focus, Step, find_call};
 use gossip_workshop::grade::{self, Assignment};
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::scenario;
-use gossip_workshop::stepper::{Call, CallQuery, Direction, Focus, Step, find_call};
 use gossip_workshop::time::Instant;
 
 const GOSSIP: &str = "known = {}

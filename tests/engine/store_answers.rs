@@ -2,7 +2,7 @@
 //! partition can read and write.
 
 use ClientVerdict::{Acknowledged, Failed, Fresh, Stale};
-use gossip_workshop::engine::reports::questions::{ActionQuestion, ClientVerdict, StoreClient, Waiting};
+use gossip_workshop::explain::{ActionQuestion, ClientVerdict, StoreClient, Waiting};
 use gossip_workshop::registry;
 use gossip_workshop::report::Reason;
 use gossip_workshop::sim::scenario::{self, VERSION};

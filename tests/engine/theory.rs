@@ -4,10 +4,12 @@
 //! so the tolerance is half a unit of the last. Monte Carlo means have a tolerance of four standard errors.
 
 use crate::sampling::{every_nth, only_rows};
+use gossip_workshop::lab::theory;
+use gossip_workshop::lab::theory::{Clock, Mode, NoTheory, Quantity, Setting, Stop, epidemic, laws};
+use gossip_workshop::registry;
+use gossip_workshop::registry::forecast;
 use gossip_workshop::settings::Setup;
-use gossip_workshop::theory::{self, Clock, Mode, NoTheory, Quantity, Setting, Stop, epidemic, laws};
 use gossip_workshop::time::Instant;
-use gossip_workshop::{forecast, registry};
 
 const HALF_A_DIGIT: f64 = 0.000_051;
 

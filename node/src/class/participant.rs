@@ -2,7 +2,7 @@
 
 use crate::http::ServerEvent;
 use gossip_workshop::host::Times;
-use gossip_workshop::relayed::Relayed;
+use gossip_workshop::host::relayed::Relayed;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::net::IpAddr;

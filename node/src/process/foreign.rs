@@ -2,7 +2,7 @@
 
 use super::Process;
 use crate::http::Answer;
-use gossip_workshop::member::Wish;
+use gossip_workshop::host::erased::Wish;
 use gossip_workshop::protocol::{Effectiveness, NodeId, Order, Update};
 use gossip_workshop::protocols::recorded::report;
 use serde_json::{Value, json};

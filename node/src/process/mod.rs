@@ -16,7 +16,7 @@ use crate::routes::{self, Asked, Question};
 use crate::startup;
 use foreign::States;
 use gossip_workshop::dice::{self, Purpose};
-use gossip_workshop::member::{Entry, Member, Wish};
+use gossip_workshop::host::erased::{Entry, Member, Wish};
 use gossip_workshop::protocol::{Belief, Effectiveness, Means, NodeId, Note, Start, Update, Wire};
 use gossip_workshop::protocols::recorded::report;
 use gossip_workshop::sim::network::Network;

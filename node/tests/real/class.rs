@@ -3,7 +3,7 @@
 use crate::cluster::until;
 use crate::ports::free_ports;
 use gossip_workshop::host::Times;
-use gossip_workshop::relayed::Relayed;
+use gossip_workshop::host::relayed::Relayed;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::time::Instant;
 use serde_json::{Value, json};

@@ -1,10 +1,12 @@
 //! Checks that real nodes detect a `kill -9` in about the time that the simulation predicts.
 
 use crate::cluster::{Cluster, until};
-use gossip_workshop::lab::{self, Plan, Until};
+use gossip_workshop::lab;
+use gossip_workshop::lab::Plan;
 use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
+use gossip_workshop::sim::query::Until;
 use std::process::Command;
 use std::time::Instant;
 

@@ -1,10 +1,10 @@
 //! The tree along which the highlighted update spreads, with Plumtree's eager and lazy links.
 
+use super::Reports;
 use super::graph::{Edge, EdgeStyle, Graph, Layout, LegendEntry, Vertex};
-use super::world::World;
-use super::{Reports, Truth};
 use crate::observe::recorder::Story;
 use crate::protocol::NodeId;
+use crate::sim::query::{Truth, World};
 use crate::time::Instant;
 
 const MAX_VERTICES: usize = 40;
@@ -46,7 +46,7 @@ impl Reports<'_> {
     /// origin's previous update, so that nodes keep their places while the tree breaks and heals.
     fn parents(&self, story: &Story) -> Vec<NodeId> {
         let origin = self.present.origin().filter(|_| !self.present.mechanisms().tree_repairs.is_empty());
-        let past = origin.map(|origin| self.rewind(story.heard[origin.index()].min(self.present.now())));
+        let past = origin.map(|origin| self.past.rewind(story.heard[origin.index()].min(self.present.now())));
         let previous = past.as_deref().filter(|past| past.origin() == origin);
         let previous = previous.and_then(|past| past.recorder().watched_story()).unwrap_or(story);
         let mut parents = vec![NodeId::NOBODY; story.parent.len()];

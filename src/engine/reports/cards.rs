@@ -1,10 +1,10 @@
 //! State cards: tables of each node's state, compared with other nodes and with the past.
 
-use super::world::World;
-use super::{Query, Reports, Truth};
+use super::{Query, Reports};
 use crate::knob::Problem;
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{Card, Causality, Item, Row, Section, Status};
+use crate::sim::query::{Truth, World};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -49,7 +49,7 @@ impl Reports<'_> {
         };
         let elsewhere: Vec<_> = peers.into_iter().flat_map(|peer| world.state(peer).rows).collect();
         let elsewhere = Index::new(&elsewhere);
-        let past = self.since(query).map(|since| self.rewind(since));
+        let past = self.since(query).map(|since| self.past.rewind(since));
         let card = |&node: &NodeId| {
             let mut card = full_state(world, node);
             let before =

@@ -1,13 +1,13 @@
 //! The contents of past messages, recovered by replay.
 
 use super::cards::{Index, finish, full_state, mark_changes, set_status};
-use super::world::{Sent, World};
-use super::{Query, Reports, earlier, instant, micros};
+use super::{Query, Reports, earlier};
 use crate::knob::Problem;
 use crate::observe::{Fate, Flight};
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Card, Causality, Row, Section, Status};
-use crate::time::{Duration, Instant};
+use crate::sim::query::{Sent, World};
+use crate::time::{Duration, Instant, instant, micros};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -129,7 +129,7 @@ impl Reports<'_> {
         matches: &dyn Fn(Sent) -> bool,
         visit: &mut dyn FnMut(&dyn World, Sent, Card),
     ) {
-        let mut world = self.rewind(earlier(since, Duration::from_micros(1)));
+        let mut world = self.past.rewind(earlier(since, Duration::from_micros(1)));
         world.capture_sends();
         loop {
             let events = world.advance(until, 1);

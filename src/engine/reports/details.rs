@@ -1,18 +1,18 @@
 //! Stable ids and typed values for nodes, log lines and messages, so that no caller needs to parse English.
 //!
-//! These types are separate from [`NodeView`], [`LogLine`] and [`Frame`](crate::observe::frame::Frame), because adding
+//! These types are separate from [`NodeView`], [`LogLine`] and [`Frame`](crate::engine::frame::Frame), because adding
 //! a field to those would break Rust callers. In JavaScript, each pair is merged into one object.
 
-use super::world::World;
 use super::{Reports, cards};
-use crate::engine::NodeView;
+use crate::engine::inspector::MindView;
 use crate::engine::log::LogLine;
-use crate::engine::minds::MindView;
+use crate::engine::{NodeView, frame};
 use crate::observe::recorder::{Event, Line};
-use crate::observe::{Effectiveness, Fate, Flight, Occasion, Stall, frame};
-use crate::protocol::{Belief, Known, Limit, Means, NodeId, Update};
+use crate::observe::{Fate, Flight, Occasion, Stall};
+use crate::protocol::{Belief, Effectiveness, Known, Limit, Means, NodeId, Update};
 use crate::report::listing::timer_id;
 use crate::report::{FAILOVER_TIMED_OUT, Fact, default_id};
+use crate::sim::query::World;
 use crate::time::Instant;
 use serde::Serialize;
 

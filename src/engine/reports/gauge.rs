@@ -1,11 +1,12 @@
 //! Gauges: one quantity over time, with its threshold.
 
 use super::sampler::{Sampler, Source};
-use super::{Query, Reports, Truth, earlier, find, micros};
+use super::{Query, Reports, earlier, find};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::report::Detector;
-use crate::time::{Duration, Instant};
+use crate::sim::query::Truth;
+use crate::time::{Duration, Instant, micros};
 use serde::Serialize;
 
 const DEFAULT_ROUNDS: u64 = 60;
@@ -182,13 +183,13 @@ impl Reports<'_> {
         let since = Instant::from_micros(since.micros() / period * period);
         let period = Duration::from_micros(period);
         let mut sampler = self.replays.samplers.take(&source, since, period, self.present).unwrap_or_else(|| {
-            let mut world = self.rewind(since);
+            let mut world = self.past.rewind(since);
             // A suspicion does not store its start, so the replay has to see it begin.
             if let Source::Detector { observer, subject } = source
                 && world.has_node(observer)
                 && let Some(countdown) = world.countdowns(observer).iter().find(|one| one.subject == subject)
             {
-                world = self.rewind(earlier(since, countdown.longest));
+                world = self.past.rewind(earlier(since, countdown.longest));
             }
             Sampler::new(source, period, world)
         });

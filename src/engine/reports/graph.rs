@@ -1,10 +1,10 @@
 //! Graphs: vertices and edges, with the kind of layout that suits them.
 
-use super::world::World;
-use super::{LUNCH, Query, Reports, Truth, find};
+use super::{LUNCH, Query, Reports, find};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::report::{Card, Status};
+use crate::sim::query::{Truth, World};
 use crate::time::Instant;
 use serde::Serialize;
 

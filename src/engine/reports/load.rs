@@ -1,10 +1,11 @@
 //! The load on a central server, and the queues of limited links. Times are in microseconds.
 
-use super::world::World;
-use super::{Reports, earlier, micros};
+use super::{Reports, earlier};
 use crate::observe::{Fate, Flight};
 use crate::protocol::{Belief, NodeId, Shape};
-use crate::time::{Duration, Instant};
+use crate::sim::query::World;
+use crate::sim::query::predicates::{has_limited_links, longest_wait};
+use crate::time::{Duration, Instant, micros};
 use serde::Serialize;
 use std::cmp::Reverse;
 
@@ -79,20 +80,6 @@ impl Reports<'_> {
             queues: has_limited_links(world).then(|| queues(world)),
         }
     }
-}
-
-pub(super) fn has_limited_links(world: &dyn World) -> bool {
-    world.settings().has("capacity") && world.settings().whole("capacity") > 0
-}
-
-pub(super) fn longest_wait(world: &dyn World) -> Duration {
-    world.nodes().map(|node| world.link_wait(node)).max().unwrap_or_default()
-}
-
-/// Counts the nodes at which a message has to wait longer than a probe waits for its ack. `None` if nodes do not probe.
-pub(super) fn late_queues(world: &dyn World) -> Option<usize> {
-    let deadline = world.mechanisms().probe_deadline?;
-    Some(world.nodes().filter(|node| world.link_wait(*node) > deadline).count())
 }
 
 fn queues(world: &dyn World) -> LinkQueues {

@@ -6,11 +6,11 @@
 use super::Reports;
 use super::cards::{Index, finish, set_status};
 use super::graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, Vertex, VertexShape};
-use super::world::{Sent, World};
 use crate::knob::Problem;
 use crate::observe::Fate;
 use crate::protocol::NodeId;
 use crate::report::{Card, Cell, Merkle, Row, Status, short_hash};
+use crate::sim::query::{Sent, World};
 use crate::time::Instant;
 
 const ROOT: Cell = (0, 0);
@@ -45,7 +45,7 @@ impl Reports<'_> {
         let b = candidates.find(|node| *node != a).ok_or_else(problem)?;
         let trees_in = |world: &dyn World| Some([world.merkle(a, b, key)?, world.merkle(b, a, key)?]);
         let trees = trees_in(world).ok_or_else(problem)?;
-        let past = since.map(|since| self.rewind(since)).filter(|past| past.has_node(a.max(b)));
+        let past = since.map(|since| self.past.rewind(since)).filter(|past| past.has_node(a.max(b)));
         let before = past.and_then(|past| trees_in(&*past));
         let exchange = since.map(|since| self.latest_exchange([a, b], trees[0].range, since));
         Ok(Comparison { world, nodes: [a, b], trees, before, exchange }.graph())

@@ -1,6 +1,6 @@
 //! State cards, gauges and graphs of a run. `www/views/reports.d.ts` describes their JSON.
 //!
-//! Only the cluster's progress after each action ([`questions`]) is recorded while a run plays. Any other report reads
+//! Only the cluster's progress after each action ([`explain`](crate::explain)) is recorded while a run plays. Any other report reads
 //! the present state, and replays a copy of the run from a checkpoint for anything about the past. Times in queries and
 //! results are microseconds.
 
@@ -9,8 +9,8 @@ mod cards;
 pub mod code;
 mod contents;
 mod details;
-mod estimates;
 mod exchanges;
+mod explanations;
 mod gauge;
 mod graph;
 mod latest_round;
@@ -19,16 +19,13 @@ mod merkle;
 mod neighbors;
 mod preference_list;
 mod progress;
-pub mod questions;
 mod sampler;
 mod spreading;
 mod versions;
-mod world;
 
 pub use cards::NodeCard;
 pub use contents::{MessageCard, Outcome};
 pub use details::{EventId, FrameUpdates, LogDetails, MindDetails, NamedKnown, NamedUpdate, NodeDetails};
-pub use estimates::Estimates;
 pub use exchanges::{
     ComparisonResult, ExchangeMessage, ExchangeOutcome, ExchangeView, Held, StateComparison, WriteStamp,
 };
@@ -36,20 +33,19 @@ pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
 pub use latest_round::RoundMessage;
 pub use load::{GossipPacket, HubLoad, LinkQueues, Load};
-pub use progress::{NodeProgress, RunningTimer};
+pub use progress::NodeProgress;
 pub use spreading::Spreading;
 
-use crate::engine::CommandView;
+use crate::explain::{PausedReplay, Replayer};
 use crate::kit::shop::LUNCH;
 use crate::knob::Problem;
-use crate::lab::{Ending, Until};
 use crate::protocol::{NodeId, Protocol};
 use crate::report::{Caption, Detector};
+use crate::sim::command::view::CommandView;
 use crate::sim::history::History;
-use crate::time::{Duration, Instant};
-use questions::Replay;
+use crate::sim::query::{Ending, Until, World};
+use crate::time::{Duration, Instant, instant};
 use serde::{Deserialize, Serialize};
-use world::World;
 
 /// The maximum number of nodes that a query may list.
 const MAX_NODES: usize = 32;
@@ -61,8 +57,7 @@ const REPLAY_EVENTS: u64 = 200_000;
 /// Answers queries about a run.
 pub struct Reports<'a> {
     present: &'a dyn World,
-    /// Returns a copy of the run from before the given time.
-    checkpoint: Box<dyn Fn(Instant) -> Box<dyn Replay> + 'a>,
+    past: Replayer<'a>,
     replays: &'a Replays,
 }
 
@@ -70,7 +65,7 @@ pub struct Reports<'a> {
 #[derive(Default)]
 pub(super) struct Replays {
     samplers: sampler::Samplers,
-    narrative: questions::PausedReplay,
+    narrative: PausedReplay,
     exchanges: exchanges::KeptLog,
 }
 
@@ -133,22 +128,11 @@ pub struct ReportInfo {
     pub parameters: &'static [&'static str],
 }
 
-/// A node's actual process state, regardless of what other nodes believe.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-#[non_exhaustive]
-#[allow(missing_docs)]
-pub enum Truth {
-    #[default]
-    Running,
-    Paused,
-    Crashed,
-}
-
 impl<'a> Reports<'a> {
     pub(super) fn new<P: Protocol>(history: &'a History<P>, replays: &'a Replays) -> Self {
-        Self { present: history.present(), checkpoint: Box::new(|at| Box::new(history.replay_from(at))), replays }
+        let present = history.present();
+        let checkpoint = Box::new(|at| Box::new(history.replay_from(at)) as _);
+        Self { present, past: Replayer { present, checkpoint, paused: &replays.narrative }, replays }
     }
 
     /// Lists the gauges and graphs that this run has now.
@@ -184,7 +168,8 @@ impl<'a> Reports<'a> {
             });
         let common = [info("informed", "Informed nodes", &[]), info("load", "Offered load per node", &["nodes"])];
         let error = self.present.estimate(NodeId::new(1)).map(|_| info("error", "Largest error", &[]));
-        let queue = load::has_limited_links(self.present).then(|| info("queue", "Longest queue", &[]));
+        let queue =
+            crate::sim::query::predicates::has_limited_links(self.present).then(|| info("queue", "Longest queue", &[]));
         let can_be_late = queue.is_some() && self.present.mechanisms().probe_deadline.is_some();
         let late_queues = can_be_late.then(|| info("late-queues", "Nodes whose queue makes acks late", &[]));
         error.into_iter().chain(detector).chain(common).chain(queue).chain(late_queues).collect()
@@ -220,15 +205,6 @@ impl<'a> Reports<'a> {
             }
         }
         keys
-    }
-
-    /// Returns a copy of the run after the events at `at`, but before the commands given at that time.
-    fn rewind(&self, at: Instant) -> Box<dyn World> {
-        let (mut world, commands) = ((self.checkpoint)(at), self.present.commands());
-        world.plan(&commands[..commands.partition_point(|command| command.at < at)]);
-        world.advance(at, u64::MAX);
-        world.plan(commands);
-        world
     }
 
     fn since(&self, query: &Query) -> Option<Instant> {
@@ -268,15 +244,6 @@ fn find(available: &[ReportInfo], name: &str) -> Result<ReportInfo, Problem> {
         let names: Vec<_> = available.iter().map(|info| info.name).collect();
         Problem::new("name", format!("This run has no report “{name}”. Choose one of: {}.", names.join(", ")))
     })
-}
-
-/// Converts microseconds to an instant. The cast saturates, so negative numbers and NaN mean the start of the run.
-fn instant(micros: f64) -> Instant {
-    Instant::from_micros(micros as u64)
-}
-
-fn micros(at: Instant) -> f64 {
-    at.micros() as f64
 }
 
 fn earlier(at: Instant, by: Duration) -> Instant {

@@ -1,8 +1,9 @@
 //! The graph of which nodes may contact each other.
 
+use super::Reports;
 use super::graph::{Edge, EdgeStyle, Graph, Layout, Vertex};
-use super::{Reports, Truth};
 use crate::protocol::NodeId;
+use crate::sim::query::Truth;
 use crate::time::Instant;
 use crate::topology::{Shape, Topology};
 

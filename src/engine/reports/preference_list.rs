@@ -22,7 +22,7 @@ impl Reports<'_> {
         let distant = holders.iter().filter(|node| !placement.nearest().contains(node));
         let nodes: Vec<_> = placement.nearest().iter().chain(distant).copied().collect();
         let copies: Vec<_> = nodes.iter().flat_map(|node| world.copies(*node, key)).collect();
-        let past = since.map(|since| self.rewind(since));
+        let past = since.map(|since| self.past.rewind(since));
 
         let omitted = world.settings().nodes as usize - nodes.len();
         let mut graph = Graph { layout: Layout::HashRing, omitted, ..Graph::default() };

@@ -3,11 +3,11 @@
 //! The copy is kept between queries, so a chart that follows a playing run replays only what is new.
 
 use super::gauge::{Gauge, Mark, MarkKind, Period};
-use super::world::World;
-use super::{Estimates, Truth, load, micros};
+use crate::explain::Estimates;
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Detector, Reading};
-use crate::time::{Duration, Instant};
+use crate::sim::query::{Truth, World};
+use crate::time::{Duration, Instant, micros};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
@@ -172,10 +172,11 @@ impl Sampler {
         let world = &*self.world;
         let (value, limit) = match self.source {
             Source::Error => (Estimates::of(world).error, None),
-            Source::Queue => {
-                (Some(load::longest_wait(world).seconds()), world.mechanisms().probe_deadline.map(Duration::seconds))
-            }
-            Source::LateQueues => (load::late_queues(world).map(|count| count as f64), None),
+            Source::Queue => (
+                Some(crate::sim::query::predicates::longest_wait(world).seconds()),
+                world.mechanisms().probe_deadline.map(Duration::seconds),
+            ),
+            Source::LateQueues => (crate::sim::query::predicates::late_queues(world).map(|count| count as f64), None),
             Source::Detector { .. } | Source::Load(_) => return None,
         };
         Some(Sample { at: world.now(), value, limit })

@@ -1,10 +1,10 @@
 //! A rumor under a stop rule: who is still spreading it, and why a node has it or lacks it. Times are in microseconds.
 
 use super::Reports;
-use super::world::World;
 use crate::observe::recorder::Story;
 use crate::observe::{Fate, Flight};
 use crate::protocol::{Knowledge, Means, NodeId, Shape};
+use crate::sim::query::World;
 use crate::time::Instant;
 use serde::Serialize;
 use std::collections::BTreeSet;

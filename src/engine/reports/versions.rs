@@ -5,9 +5,9 @@
 use super::Reports;
 use super::cards::{finish, mark_changes};
 use super::graph::{Edge, EdgeStyle, Graph, Layout, Note, Vertex, VertexShape};
-use super::world::World;
 use crate::protocol::NodeId;
 use crate::report::{Card, Causality, Counter, Item, Row, Status};
+use crate::sim::query::World;
 use crate::time::Instant;
 
 const MAX_ROUNDS: u64 = 3_600;
@@ -75,7 +75,7 @@ impl Reports<'_> {
                 }
             }
         };
-        let mut world = self.rewind(self.recent(MAX_ROUNDS));
+        let mut world = self.past.rewind(self.recent(MAX_ROUNDS));
         world.nodes().for_each(|node| collect(&*world, node));
         world.capture_sends();
         while world.happen(self.present.now()) {

@@ -2,51 +2,14 @@
 
 use crate::engine::trace::Past;
 use crate::engine::{Engine, exists};
+use crate::explain::causes::{About, Claim};
 use crate::knob::Problem;
 use crate::observe::state_row::StateRow;
 use crate::protocol::{Belief, Known, NodeId, Update};
-use serde::Serialize;
 
 /// The maximum number of beliefs to list in each priority class (see [`Claim::rank`]). Unlisted ones can still be
 /// explained.
 const MAX_PER_RANK: usize = 120;
-
-/// What a belief is about.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-#[non_exhaustive]
-pub enum About {
-    /// Whether this node is alive.
-    Node(NodeId),
-    /// The value that the given node writes. Node 0 stands for the value that all nodes share.
-    Value(NodeId),
-    /// The row of the node's state with this key.
-    State(String),
-}
-
-/// One thing that a node believes.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct Claim {
-    /// The node that holds the belief.
-    pub node: NodeId,
-    /// The subject of the belief.
-    pub about: About,
-    /// The member status, if the claim is about a node.
-    pub belief: Option<Belief>,
-    /// The row's label, if the claim is about a state row.
-    pub label: String,
-    /// The row's value, or the name of the update that the node holds (or lacks, if `stale` is set).
-    pub value: String,
-    /// Whether the node lacks the newest update, or holds the wrong status for a member.
-    pub stale: bool,
-    #[serde(skip)]
-    pub(super) update: Update,
-    #[serde(skip)]
-    pub(super) is_data: bool,
-}
 
 impl Claim {
     fn new(node: NodeId, about: About, value: String) -> Self {

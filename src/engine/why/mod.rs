@@ -3,19 +3,17 @@
 //! A [`Why`] replays the period in which the belief probably formed, then walks back from it. If the chain reaches the
 //! start of the trace, it replays a longer period.
 
-mod chain;
 mod claims;
-mod evidence;
 
 use super::Engine;
-use super::trace::{Past, Replay, TraceEvent, share};
+use super::trace::{Past, Replay, share};
+use crate::explain::causes::{About, Chain, Claim, TraceEvent};
 use crate::knob::Problem;
 use crate::observe::event::Kind;
 use crate::observe::tracer::{Filter, Topic, row};
 use crate::protocol::{Belief, NodeId};
 use crate::time::{Duration, Instant};
-pub(super) use chain::Chain;
-pub use claims::{About, Claim, claims};
+pub use claims::claims;
 use serde::Serialize;
 
 /// How far before a belief formed the first replay begins.

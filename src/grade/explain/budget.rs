@@ -3,9 +3,9 @@
 use super::{query, sending, update};
 use crate::grade::gap::{Gap, time};
 use crate::grade::run::Run;
+use crate::grade::stepper::Focus;
 use crate::protocol::NodeId;
 use crate::protocols::program::monitor::{Halt, LONG_CHAIN, Monitor, Reason, Sent, Traffic};
-use crate::stepper::Focus;
 use crate::time::Instant;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,8 +2,8 @@
 
 use super::{Cause, query};
 use crate::grade::run::Run;
+use crate::grade::stepper::{CallQuery, Focus};
 use crate::protocols::program::watch::Observation;
-use crate::stepper::{CallQuery, Focus};
 use small_python::Program as Code;
 
 /// An assignment to a local variable that may have been meant for a global one.

@@ -14,12 +14,12 @@ pub(super) use variable::members;
 use super::Plan;
 use super::gap::{Gap, Symptom};
 use super::run::Run;
+use crate::grade::stepper::{CallQuery, Focus};
 use crate::protocol::NodeId;
 use crate::protocols::program::monitor::{Call, Monitor, Sent, Trigger};
 use crate::protocols::program::probe::Probe;
 use crate::protocols::program::watch::Watch;
 use crate::registry::Problems;
-use crate::stepper::{CallQuery, Focus};
 use crate::time::Instant;
 
 /// Why a check failed.

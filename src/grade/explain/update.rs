@@ -6,11 +6,11 @@
 use super::{Cause, deciding, last_tick, query, sending};
 use crate::grade::gap::{time, versioned};
 use crate::grade::run::Run;
+use crate::grade::stepper::{CallQuery, Focus};
 use crate::observe::Fate;
 use crate::protocol::{Knowledge, NodeId, Update};
 use crate::protocols::program::key;
 use crate::protocols::program::monitor::{Call, Change, Monitor, Sent, Trigger};
-use crate::stepper::{CallQuery, Focus};
 use crate::time::{Duration, Instant};
 
 /// An explanation mentions that the whole cluster stopped sending only if the silence is longer than this.

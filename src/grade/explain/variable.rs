@@ -3,10 +3,10 @@
 use super::{Cause, deciding, last_tick, query};
 use crate::grade::gap::{Symptom, time};
 use crate::grade::run::Run;
+use crate::grade::stepper::Focus;
 use crate::protocol::NodeId;
 use crate::protocols::program::monitor::{Call, Monitor, Sent, Trigger};
 use crate::protocols::program::watch::Observation;
-use crate::stepper::Focus;
 use small_python::Data;
 
 /// Returns the calls of the one watched node since it last started, without its top level.

@@ -3,9 +3,9 @@
 use crate::grade::explain::{members, query};
 use crate::grade::gap::{Gap, Symptom, time, versioned};
 use crate::grade::run::Run;
+use crate::grade::stepper::Focus;
 use crate::protocol::{Knowledge, NodeId, Update};
 use crate::protocols::program::{news, one_line};
-use crate::stepper::Focus;
 use crate::time::{Duration, Instant};
 use small_python::Data;
 

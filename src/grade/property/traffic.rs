@@ -3,10 +3,10 @@
 use crate::grade::explain::{heaviest, query, sending};
 use crate::grade::gap::{Gap, Symptom, time, versioned};
 use crate::grade::run::Run;
+use crate::grade::stepper::Focus;
 use crate::protocol::NodeId;
 use crate::protocols::program::key;
 use crate::protocols::program::monitor::{Change, Sent};
-use crate::stepper::Focus;
 use crate::time::{Duration, Instant};
 
 const CHECKSUM_HINT: &str = "Send less while nodes agree: comparing checksum(known) takes only a few bytes.";

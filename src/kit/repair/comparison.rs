@@ -2,10 +2,10 @@
 
 use super::message::{Scope, Versions};
 use super::{Digest, Direction, Exchange, Message, versions};
+use crate::ids::Update;
 use crate::kit::cards;
 use crate::kit::content::Payload;
 use crate::kit::table::{Table, Told};
-use crate::names::Update;
 use crate::report::{Comparison, Difference, ExchangeContent, ExchangeStep};
 
 impl Exchange {

@@ -1,10 +1,10 @@
 //! Anti-entropy messages and their sizes on the wire.
 
 use super::{Direction, Exchange};
+use crate::ids::{NodeId, Update};
 use crate::kit::content::Payload;
 use crate::kit::merkle_tree::{INDEX_BYTES, Shown};
 use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Told, Updates};
-use crate::names::{NodeId, Update};
 use crate::protocol::{MessageKind, Shape};
 use crate::time::Instant;
 use serde::{Deserialize, Serialize};

@@ -2,10 +2,10 @@
 
 use super::message::Scope;
 use super::{Compare, Digest, Exchange, Message};
+use crate::ids::Update;
 use crate::kit::cards;
 use crate::kit::content::Payload;
 use crate::kit::table::{HEADER_BYTES, Keys, Table};
-use crate::names::Update;
 use crate::report::{Card, Causality, Merkle, MerkleEntry, MerkleStep, Row, Section};
 
 impl Exchange {

@@ -3,11 +3,12 @@
 use super::schedule::tick;
 use super::{FaultKind, Overwrite, Promise, Search, Step, Violation};
 use crate::knob::Problem;
-use crate::lab::facts::{self, CLIENT_TIMEOUT};
 use crate::lab::what_if::{Model, Trial};
 use crate::protocol::{Belief, NodeId};
 use crate::report::Holding;
 use crate::sim::command::Timed;
+use crate::sim::query::predicates;
+use crate::sim::query::predicates::CLIENT_TIMEOUT;
 use crate::time::{Duration, Instant};
 
 /// A run that takes this many events is aborted with an error.
@@ -101,12 +102,15 @@ fn missed_update(run: &mut dyn Trial, tick: Duration, deadline: Instant) -> Resu
         if run.awaits_commands() && next < deadline {
             continue;
         }
-        let Some(update) = run.tally().latest().filter(|update| facts::is_incomplete(run, *update)) else {
+        let Some(update) = run.tally().latest().filter(|update| predicates::is_incomplete(run, *update)) else {
             return Ok(None);
         };
         let has_ended = run.has_spread_ended();
         if has_ended || next >= deadline {
-            return Ok(Some(Violation { is_timeout: !has_ended, ..violation(next, &facts::uninformed(run, update)) }));
+            return Ok(Some(Violation {
+                is_timeout: !has_ended,
+                ..violation(next, &predicates::uninformed(run, update))
+            }));
         }
     }
 }

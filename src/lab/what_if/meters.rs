@@ -2,11 +2,11 @@
 
 use super::model::{Model, Trial};
 use super::{Measured, outages, requests};
-use crate::lab::facts;
 use crate::observe::Tally;
 use crate::protocol::Belief;
 use crate::report::{Action, Estimate, Measure, Reason};
 use crate::sim::interval;
+use crate::sim::query::predicates;
 use crate::time::{Duration, Instant};
 
 /// How many times the nodes' membership views are sampled during the window.
@@ -114,7 +114,7 @@ fn spread(measure: Measure, span: Span, why_none_missed: Option<Reason>, run: &d
     let rarest = || updates().min_by_key(|entry| entry.knowing);
     let end = if updates().all(|entry| entry.complete != Instant::NEVER) {
         None
-    } else if let Some(reason) = rarest().and_then(|entry| facts::why_spread_ended(run, entry.update)) {
+    } else if let Some(reason) = rarest().and_then(|entry| predicates::why_spread_ended(run, entry.update)) {
         Some(reason)
     } else if run.now() < span.deadline {
         return Next::Event(span.deadline);

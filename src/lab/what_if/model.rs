@@ -2,14 +2,13 @@
 
 use super::schedules::Offered;
 use crate::knob::Problem;
-use crate::lab::DetectionTime;
-use crate::lab::cluster::Cluster;
 use crate::lab::trials::TrialObserver;
 use crate::protocol::{NodeId, Protocol, Silence, Update};
 use crate::report::{Action, Clients, Measure, RollingRestart, TradeOff};
 use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::command::{self, Command, Selection, Timed};
+use crate::sim::query::{Cluster, DetectionTime};
 use crate::time::{Duration, Instant};
 
 /// A validated scenario, and the properties that its protocol reports for it.

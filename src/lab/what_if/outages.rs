@@ -4,9 +4,9 @@
 use super::Measured;
 use super::meters::{Meter, Next, Span};
 use super::model::{Model, Trial};
-use crate::lab::facts;
 use crate::protocol::NodeId;
 use crate::report::{Reason, Service};
+use crate::sim::query::predicates;
 use crate::time::Duration;
 
 /// How long after the last command a lost service counts as permanently lost. Votes in flight can still restore it.
@@ -35,7 +35,7 @@ pub fn silence_detection(span: Span) -> Meter {
         let is_outside = |node: &NodeId| run.is_up(*node) && group.binary_search(node).is_err();
         let victims = victims.get_or_insert_with(|| run.nodes().filter(is_outside).collect());
         let is_unaware =
-            |observer: &NodeId| victims.iter().any(|victim| !facts::knows_is_gone(run, *observer, *victim));
+            |observer: &NodeId| victims.iter().any(|victim| !predicates::knows_is_gone(run, *observer, *victim));
         let is_watched = |victim: &NodeId| group.iter().any(|observer| run.monitors(*observer, *victim));
         // A partition can be detected if any node behind it is monitored. A pause can be detected only if every paused
         // node is monitored.
@@ -66,7 +66,7 @@ pub fn outage(span: Span, model: &Model) -> Meter {
         // Right after a command, the meter is called more often than events occur, so cache the result.
         let progress = (run.tally().events, run.tally().up, past.len());
         if judged_at.replace(progress) != Some(progress) {
-            judged = facts::service(run, &largest_group(run));
+            judged = predicates::service(run, &largest_group(run));
         }
         let Some(service) = judged else {
             return Next::Done(Measured::none(Reason::Unsupported));
@@ -94,12 +94,12 @@ pub fn lacks_service_at(model: &Model, seed: u32, at: crate::time::Instant) -> b
     }
     let Ok(mut run) = model.start_with(seed, model.commands.clone()) else { return false };
     run.advance(at, u64::MAX);
-    facts::service(&*run, &largest_group(&*run)).is_some_and(|service| service != Service::Up)
+    predicates::service(&*run, &largest_group(&*run)).is_some_and(|service| service != Service::Up)
 }
 
 pub fn standby_nodes(run: &dyn Trial) -> Measured {
     match run.has_shards() {
-        true => Measured::value(run.nodes().filter(|node| !facts::is_master(run, *node)).count() as f64),
+        true => Measured::value(run.nodes().filter(|node| !predicates::is_master(run, *node)).count() as f64),
         false => Measured::none(Reason::Unsupported),
     }
 }

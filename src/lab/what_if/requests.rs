@@ -3,11 +3,12 @@
 use super::Measured;
 use super::meters::{Meter, Next, Span};
 use super::model::{Model, Trial};
-use crate::lab::facts::{self, CLIENT_TIMEOUT};
 use crate::lab::summary::Summary;
 use crate::protocol::NodeId;
 use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus, Row, Status};
 use crate::sim::command::{Command, Rolling};
+use crate::sim::query::predicates;
+use crate::sim::query::predicates::CLIENT_TIMEOUT;
 
 /// Returns a callback that measures the fraction of stale or failed requests, or their median latency.
 pub fn meter(measure: Measure, model: &Model) -> Meter {
@@ -84,7 +85,7 @@ pub fn out_of_date(span: Span) -> Meter {
 
 /// Returns whether each live replica has a write, or one that wins over it. Hints do not count.
 fn is_up_to_date(run: &dyn Trial, write: usize, key: &str) -> bool {
-    let replicas = Vec::from_iter(facts::replicas(run, key).into_iter().filter(|node| run.is_up(*node)));
+    let replicas = Vec::from_iter(predicates::replicas(run, key).into_iter().filter(|node| run.is_up(*node)));
     let versions = run.request_versions(write);
     let holdings: Option<Vec<_>> = replicas.iter().map(|node| run.holding(*node, key, None, &versions)).collect();
     holdings.map_or_else(|| have_same_rows(run, &replicas, key), |holdings| !holdings.contains(&Holding::Lacks))

@@ -22,9 +22,10 @@ pub(crate) mod growth;
 pub(crate) mod link_commands;
 pub(crate) mod negative;
 mod selection;
+pub mod view;
 
+use crate::ids::NodeId;
 use crate::knob::{Latency, Problem, nearest, parse_duration, parse_latency};
-use crate::names::NodeId;
 use crate::time::{Duration, Instant};
 use std::fmt;
 use std::rc::Rc;

@@ -1,8 +1,8 @@
 //! Parses and resolves the node arguments of commands.
 
 use crate::dice::Dice;
+use crate::ids::NodeId;
 use crate::knob::Problem;
-use crate::names::NodeId;
 use rand::seq::SliceRandom;
 
 /// The nodes that a command applies to.

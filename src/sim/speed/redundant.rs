@@ -9,8 +9,8 @@
 //! times, and in the observer's samples, the run is the same as if every message had been delivered.
 //! `tests/engine/sprint.rs` checks this.
 
-use crate::observe::{Effectiveness, Flight, Observer};
-use crate::protocol::{Knowledge, NodeId, Protocol};
+use crate::observe::{Flight, Observer};
+use crate::protocol::{Effectiveness, Knowledge, NodeId, Protocol};
 use crate::sim::Simulation;
 use crate::time::Instant;
 

@@ -2,7 +2,7 @@
 
 use super::Lab;
 use gossip_workshop::dice::{Dice, Purpose};
-use gossip_workshop::engine::reports::questions::StoryResult;
+use gossip_workshop::explain::StoryResult;
 use gossip_workshop::registry;
 use gossip_workshop::report::LookupResult;
 use gossip_workshop::sim::scenario::{self, VERSION};

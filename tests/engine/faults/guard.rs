@@ -1,8 +1,8 @@
 //! Invariants that must hold throughout a run, with or without faults.
 
 use super::storms::Storm;
+use gossip_workshop::engine::frame::bits;
 use gossip_workshop::engine::{Engine, NodeView};
-use gossip_workshop::observe::frame::bits;
 use gossip_workshop::protocol::NodeId;
 use proptest::prelude::*;
 use std::collections::BTreeMap;

@@ -7,7 +7,7 @@ mod guard;
 mod storms;
 
 use gossip_workshop::engine::Engine;
-use gossip_workshop::observe::frame::bits;
+use gossip_workshop::engine::frame::bits;
 use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;

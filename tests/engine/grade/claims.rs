@@ -1,12 +1,13 @@
 //! Checks each sentence of an explanation against the run's trace and the stepper, without the grader's own records.
 
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::trace::{Delivery, Trace, TraceEvent};
+use gossip_workshop::engine::trace::Trace;
+use gossip_workshop::explain::causes::{Delivery, TraceEvent};
 use gossip_workshop::grade::TestResult;
+use gossip_workshop::grade::stepper::{Call, CallQuery, Focus, Step, find_call};
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
-use gossip_workshop::stepper::{Call, CallQuery, Focus, Step, find_call};
 use gossip_workshop::time::Instant;
 use std::cell::RefCell;
 

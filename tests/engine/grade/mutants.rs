@@ -2,8 +2,8 @@
 //! Each explanation must be true, and the stepper must usually open in the mutated function.
 
 use super::{SOLUTIONS, assignment, claims, first_failure};
+use gossip_workshop::grade::stepper::Call;
 use gossip_workshop::grade::{Assignment, TestResult};
-use gossip_workshop::stepper::Call;
 
 /// Flipped or dropped comparisons. They count as common student mistakes, as does a dropped `global`, send or reply.
 const COMPARISONS: [(&str, &str); 9] = [

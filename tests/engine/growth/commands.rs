@@ -1,9 +1,10 @@
 //! The `add-node` command: rejections, the new node's links and partition side, and runs with other cluster sizes.
 
 use super::{at, has_logged, protocols, run, setup};
-use gossip_workshop::lab::{Plan, Until};
+use gossip_workshop::lab::Plan;
 use gossip_workshop::protocol::{NodeId, TopologyUse};
 use gossip_workshop::registry::{self, Registry};
+use gossip_workshop::sim::query::Until;
 use gossip_workshop::sim::scenario;
 
 #[test]

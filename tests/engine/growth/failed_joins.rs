@@ -2,7 +2,7 @@
 
 use super::{at, has_logged, run};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, QuestionState, Waiting};
+use gossip_workshop::explain::{ActionQuestion, QuestionKind, QuestionState, Waiting};
 use gossip_workshop::protocol::Belief;
 
 const CUT_OFF: &str = "nodes 6; at 5s add-node via 1; at 5s cut 7 | 1; at 40s heal";

@@ -3,9 +3,9 @@
 //! `cargo xtask generate` updates the snapshots.
 
 use super::{begin, follow, views};
-use gossip_workshop::contract::check_conditions;
 use gossip_workshop::engine::reports::code::{LineValue, LineView};
 use gossip_workshop::knob::parse_duration;
+use gossip_workshop::registry::contract::check_conditions;
 use gossip_workshop::time::{Duration, Instant};
 use std::path::Path;
 

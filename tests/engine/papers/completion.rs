@@ -7,7 +7,8 @@
 
 use super::lab::{ROUNDS, Run, Sample, all_know, fits, informed, round_by_round, rumor};
 use crate::sampling::only_rows;
-use gossip_workshop::theory::{self, Clock, Mode, Setting, Stop};
+use gossip_workshop::lab::theory;
+use gossip_workshop::lab::theory::{Clock, Mode, Setting, Stop};
 
 fn rounds(run: &Run) -> f64 {
     run.round()

@@ -21,8 +21,8 @@ use super::lab::{
     Lab, NEWS, POISSON, ROUNDS, Run, Sample, all_know, close, informed, knowing, quiet, round_by_round, rumor,
 };
 use crate::sampling::only_rows;
-use gossip_workshop::observe::{Effectiveness, Fate, Flight, Observer};
-use gossip_workshop::protocol::NodeId;
+use gossip_workshop::observe::{Fate, Flight, Observer};
+use gossip_workshop::protocol::{Effectiveness, NodeId};
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};

@@ -21,7 +21,7 @@ fn reach(nodes: u32, fanout: u32, runs: u32) -> Sample {
 #[ignore = "slow"]
 fn the_share_reached_depends_on_fanout_only() {
     for fanout in only_rows(&[1], [2, 3, 4, 5, 6]) {
-        let share = gossip_workshop::theory::laws::final_size(f64::from(fanout));
+        let share = gossip_workshop::lab::theory::laws::final_size(f64::from(fanout));
         reach(10_000, fanout, 30).is(&format!("fanout {fanout}"), share, 0.000_3);
     }
 }

@@ -1,8 +1,8 @@
 //! Distinguishes nodes that have learned of an event from nodes whose view is right only by coincidence.
 
 use super::{begin, latest, micros};
-use gossip_workshop::engine::reports::questions::Awareness::{Partial, Presumes, Verifying};
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionOutcome, QuestionState};
+use gossip_workshop::explain::Awareness::{Partial, Presumes, Verifying};
+use gossip_workshop::explain::{ActionQuestion, QuestionOutcome, QuestionState};
 
 fn at(seconds: f64, scenario: &str) -> ActionQuestion {
     let mut run = begin(&format!("nodes 6; protocol {scenario}"));

@@ -2,7 +2,7 @@
 
 use super::{begin, latest, micros, report};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{
+use gossip_workshop::explain::{
     ActionQuestion, ClientVerdict, NodeAnswer, QuestionKind as Kind, QuestionOutcome, QuestionState, StepId, Waiting,
 };
 use gossip_workshop::protocol::NodeId;

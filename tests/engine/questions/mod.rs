@@ -15,7 +15,7 @@ mod staged_join;
 mod steps;
 
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, Questions};
+use gossip_workshop::explain::{ActionQuestion, Questions};
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario::{self, VERSION};
 use gossip_workshop::time::Instant;

@@ -2,9 +2,7 @@
 
 use super::{begin, latest, micros};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{
-    ActionQuestion, GapKind, QuestionKind, QuestionState, UnusedLink, Waiting,
-};
+use gossip_workshop::explain::{ActionQuestion, GapKind, QuestionKind, QuestionState, UnusedLink, Waiting};
 use gossip_workshop::protocol::NodeId;
 
 const ONE_WAY: &str = "nodes 5; topology lists 1:2,3 2:3 3:4 4:5";

@@ -2,7 +2,7 @@
 
 use super::{begin, latest, micros, report};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{
+use gossip_workshop::explain::{
     ActionQuestion, ClientVerdict, NarrativeStep, NarrativeStepId, QuestionKind as Kind, QuestionState,
 };
 use gossip_workshop::protocol::{Belief, NodeId};

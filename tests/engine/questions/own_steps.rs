@@ -4,7 +4,7 @@
 use super::{begin, latest, micros};
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{NarrativeStepId as Id, StoreClient};
+use gossip_workshop::explain::{NarrativeStepId as Id, StoreClient};
 use gossip_workshop::observe::Fate;
 use gossip_workshop::protocol::NodeId;
 

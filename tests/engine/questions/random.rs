@@ -3,10 +3,11 @@
 use super::{begin, latest, micros, report};
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, Questions};
-use gossip_workshop::lab::{Ending, Plan, Until};
-use gossip_workshop::observe::frame::bits;
+use gossip_workshop::engine::frame::bits;
+use gossip_workshop::explain::{ActionQuestion, QuestionKind, Questions};
+use gossip_workshop::lab::Plan;
 use gossip_workshop::registry::{self, Registry};
+use gossip_workshop::sim::query::{Ending, Until};
 use gossip_workshop::time::{Duration, Instant};
 
 const NODES: u32 = 6;

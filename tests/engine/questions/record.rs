@@ -3,7 +3,7 @@
 use super::{begin, latest, micros};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::message::Name;
-use gossip_workshop::engine::reports::questions::{AnswerRecord, NodeAnswer, QuestionOutcome, QuestionState, Trigger};
+use gossip_workshop::explain::{AnswerRecord, NodeAnswer, QuestionOutcome, QuestionState, Trigger};
 use gossip_workshop::protocol::{Belief, NodeId};
 
 fn played(scenario: &str, seconds: f64) -> Box<dyn Engine> {

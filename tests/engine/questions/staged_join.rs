@@ -1,7 +1,7 @@
 //! A staged join stops Riak's committed transfers, as in <https://github.com/basho/riak_core/issues/996>.
 
 use super::{begin, latest, micros};
-use gossip_workshop::engine::reports::questions::{QuestionState, Waiting};
+use gossip_workshop::explain::{QuestionState, Waiting};
 
 const COMMITTED: &str = "protocol riak; nodes 6; set absent 5; at 1s join 2-4 via 1; at 10s commit 1";
 

@@ -1,7 +1,7 @@
 //! A narrative's steps describe only events that happened and that belong to its action.
 
 use super::{begin, latest, micros};
-use gossip_workshop::engine::reports::questions::{Narrative, NarrativeStep, NarrativeStepId as Id};
+use gossip_workshop::explain::{Narrative, NarrativeStep, NarrativeStepId as Id};
 use gossip_workshop::protocol::Belief;
 
 fn narrative_at(seconds: f64, scenario: &str) -> Narrative {

@@ -2,7 +2,7 @@
 
 use super::snapshots::{gossip_lab, story_of};
 use super::{begin, story};
-use gossip_workshop::engine::reports::questions::{StoryEvent, StoryResult};
+use gossip_workshop::explain::{StoryEvent, StoryResult};
 use gossip_workshop::registry::Registry;
 use gossip_workshop::time::{Duration, Instant};
 

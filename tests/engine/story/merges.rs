@@ -3,7 +3,7 @@
 use super::cases::{lines_of, output, replay_until};
 use super::{begin, story};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{StoryResult, Waiting};
+use gossip_workshop::explain::{StoryResult, Waiting};
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::time::Instant;
 use std::collections::BTreeSet;

@@ -27,7 +27,7 @@ mod snapshots;
 mod stage;
 
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::Story;
+use gossip_workshop::explain::Story;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario::{self, VERSION};
 

@@ -4,11 +4,11 @@ use super::{begin, story};
 use crate::sampling::every_nth;
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{
+use gossip_workshop::engine::frame::bits;
+use gossip_workshop::explain::{
     ClientVerdict, NodeSet, QuestionAction, QuestionKind, Story, StoryCount, StoryEnding, StoryEvent, StoryLine,
     StoryResult, Takeover,
 };
-use gossip_workshop::observe::frame::bits;
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry::Registry;
 use gossip_workshop::time::{Duration, Instant};

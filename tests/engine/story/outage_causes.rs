@@ -5,8 +5,8 @@ use super::{begin, story};
 use crate::sampling::repetitions;
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::{QuestionAction, StoryLine, StoryResult, Takeover};
-use gossip_workshop::observe::frame::bits;
+use gossip_workshop::engine::frame::bits;
+use gossip_workshop::explain::{QuestionAction, StoryLine, StoryResult, Takeover};
 use gossip_workshop::time::Duration;
 use std::collections::BTreeMap;
 

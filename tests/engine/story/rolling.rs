@@ -2,7 +2,7 @@
 
 use super::cases::{lines_of, output, replay_until};
 use super::{begin, story};
-use gossip_workshop::engine::reports::questions::StoryEvent;
+use gossip_workshop::explain::StoryEvent;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;

@@ -1,7 +1,7 @@
 //! A question is timed from the action that caused or unblocked it.
 
 use super::begin;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionAction, QuestionKind};
+use gossip_workshop::explain::{ActionQuestion, QuestionAction, QuestionKind};
 use gossip_workshop::time::{Duration, Instant};
 
 fn latest_question(scenario: &str, seconds: u64) -> ActionQuestion {

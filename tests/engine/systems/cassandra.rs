@@ -6,11 +6,12 @@
 use super::cluster;
 use crate::sampling::{every_nth, only_rows};
 use gossip_workshop::engine::Engine;
+use gossip_workshop::lab::Plan;
 use gossip_workshop::lab::metrics::METRICS;
-use gossip_workshop::lab::{Plan, Until};
 use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
+use gossip_workshop::sim::query::Until;
 use gossip_workshop::time::Instant;
 
 fn setup(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Setup {

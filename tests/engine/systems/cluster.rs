@@ -3,11 +3,12 @@
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::kit::shop::ITEMS;
+use gossip_workshop::lab::Plan;
 use gossip_workshop::lab::metrics::METRICS;
-use gossip_workshop::lab::{Plan, Until};
 use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
+use gossip_workshop::sim::query::Until;
 use gossip_workshop::time::Instant;
 
 /// A protocol, identified by its name in the registry.

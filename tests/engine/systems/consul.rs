@@ -1,13 +1,14 @@
 //! Consul on top of Serf: a gossip pool per datacenter, a catalog that is not gossiped, and possibly stale lookups.
 
 use gossip_workshop::lab::metrics::Scale;
-use gossip_workshop::lab::{Ending, Outcome, Plan, finish};
+use gossip_workshop::lab::{Outcome, Plan, finish};
 use gossip_workshop::observe::Bare;
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::consul::Consul;
 use gossip_workshop::registry::{self, prepare};
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
+use gossip_workshop::sim::query::Ending;
 use gossip_workshop::time::{Duration, Instant};
 
 type Run = Simulation<Consul, Bare>;

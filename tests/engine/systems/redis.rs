@@ -6,8 +6,8 @@
 //! The fault's phase relative to the nodes' timers matters, and varies with the seed.
 
 use crate::sampling::only_rows;
+use gossip_workshop::lab::Plan;
 use gossip_workshop::lab::metrics::METRICS;
-use gossip_workshop::lab::{Plan, Until};
 use gossip_workshop::observe::shards::Shards;
 use gossip_workshop::observe::{Observer, Occasion};
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
@@ -15,6 +15,7 @@ use gossip_workshop::protocols::redis::Redis;
 use gossip_workshop::registry::{self, prepare};
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
+use gossip_workshop::sim::query::Until;
 use gossip_workshop::time::{Duration, Instant};
 
 pub(super) fn setup(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Setup {

@@ -3,7 +3,8 @@
 use super::{log, run, run_to};
 use crate::sampling::only_rows;
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::trace::{Delivery, Trace, TraceMessage};
+use gossip_workshop::engine::trace::Trace;
+use gossip_workshop::explain::causes::{Delivery, TraceMessage};
 use gossip_workshop::time::Instant;
 
 const CUT_OFF_WRITE: &str = "protocol cassandra; nodes 3; at 1s partition 1 | 2-3; at 1.01s put 1 item tea";

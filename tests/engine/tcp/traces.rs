@@ -2,7 +2,8 @@
 
 use super::run;
 use crate::faults::runner;
-use gossip_workshop::engine::trace::{Trace, TraceEvent};
+use gossip_workshop::engine::trace::Trace;
+use gossip_workshop::explain::causes::TraceEvent;
 use gossip_workshop::registry::REGISTRY;
 use gossip_workshop::time::Instant;
 use proptest::prelude::*;

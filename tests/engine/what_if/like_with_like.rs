@@ -2,8 +2,9 @@
 
 use super::offers::{accepted, setup};
 use super::{answer, comparison, medians, row};
-use gossip_workshop::lab::{Ending, Plan, Until};
+use gossip_workshop::lab::Plan;
 use gossip_workshop::registry;
+use gossip_workshop::sim::query::{Ending, Until};
 use gossip_workshop::time::Duration;
 
 #[test]

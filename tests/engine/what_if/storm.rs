@@ -1,11 +1,12 @@
 //! The storm presets, and how `what-if` treats a run with a rolling restart.
 
 use super::offers::{accepted, setup};
+use gossip_workshop::lab::Plan;
 use gossip_workshop::lab::what_if::Direction;
-use gossip_workshop::lab::{Plan, Until};
 use gossip_workshop::registry::{self, Registry};
 use gossip_workshop::report::{Measure, RollingRestart};
 use gossip_workshop::settings::Setup;
+use gossip_workshop::sim::query::Until;
 use gossip_workshop::time::Instant;
 
 /// Long enough for the slow pace to finish, and for its last suspicions to time out.

@@ -3,7 +3,7 @@
 use super::{is_below, module, none, root, sources};
 use std::collections::{BTreeMap, BTreeSet};
 
-const QUESTIONS: &str = "src/engine/reports/questions";
+const QUESTIONS: &str = "src/explain";
 const QUESTIONS_PATH: &str = "crate::engine::reports::questions";
 
 /// Returns each layer's row in the table in `questions/mod.rs`, counted from the top.
@@ -59,7 +59,7 @@ fn imports_in_questions_point_downward() {
 
 #[test]
 fn world_does_not_import_questions() {
-    for file in ["src/engine/reports/world.rs", "src/engine/reports/world/simulation.rs"] {
+    for file in ["src/sim/query/world.rs", "src/sim/query/world/simulation.rs"] {
         none("imports that form a cycle", imports(file, QUESTIONS_PATH));
     }
 }

@@ -1,9 +1,9 @@
 //! Sums up a comparison of two nodes' states as one pair of values.
 
 use crate::engine::reports::cards::{finish, update_of};
-use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Update};
 use crate::report::{Card, Causality, Comparison, ExchangeContent, ExchangeStep, Row, short_hash};
+use crate::sim::query::World;
 use crate::time::Instant;
 use serde::Serialize;
 use std::collections::BTreeMap;

@@ -3,13 +3,12 @@
 
 use super::comparison::{self, written_at};
 use super::{ExchangeMessage, ExchangeOutcome, ExchangeView, MAX_RECENT, MAX_REPAIRS};
-use crate::engine::reports::micros;
-use crate::engine::reports::world::World;
 use crate::observe::Fate;
 use crate::observe::event::{Delivery, Event, Kind};
 use crate::report::{ExchangeContent, ExchangeStep};
 use crate::sim::inspect::exchanges::ExchangeSteps;
-use crate::time::Instant;
+use crate::sim::query::World;
+use crate::time::{Instant, micros};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

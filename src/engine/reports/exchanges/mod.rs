@@ -8,11 +8,11 @@ mod log;
 pub use comparison::{ComparisonResult, Held, StateComparison, WriteStamp};
 pub(in crate::engine) use log::KeptLog;
 
-use super::{Reports, earlier, micros};
+use super::{Reports, earlier};
 use crate::observe::Fate;
 use crate::protocol::NodeId;
 use crate::report::ExchangeContent;
-use crate::time::Instant;
+use crate::time::{Instant, micros};
 use log::Log;
 use serde::Serialize;
 
@@ -146,7 +146,7 @@ impl Reports<'_> {
         let limit = self.recent(MAX_ROUNDS);
         let start = since.min(self.first_repair()).clamp(limit, self.present.now());
         let kept = self.replays.exchanges.take().filter(|log| log.can_continue(start, self.present));
-        let mut log = kept.unwrap_or_else(|| Log::new(start, (self.checkpoint)(self.lead_in(start).max(limit))));
+        let mut log = kept.unwrap_or_else(|| Log::new(start, (self.past.checkpoint)(self.lead_in(start).max(limit))));
         log.catch_up(self.present);
         let exchanges = log.select(micros(since));
         self.replays.exchanges.set(Some(log));

@@ -5,7 +5,7 @@ use super::cluster::Cluster;
 use super::outlook::LONG;
 use super::{Verdict, verdict};
 use crate::questions::{latest, micros};
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind};
+use gossip_workshop::explain::{ActionQuestion, QuestionKind};
 
 pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) -> Verdict {
     if let ["put", _, "item", item] = question.command.split(' ').collect::<Vec<_>>()[..] {

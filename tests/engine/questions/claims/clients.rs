@@ -3,7 +3,7 @@
 use super::cluster::Cluster;
 use super::{Verdict, verdict};
 use crate::questions::micros;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, ClientVerdict};
+use gossip_workshop::explain::{ActionQuestion, ClientVerdict};
 use gossip_workshop::kit::shop::ITEMS;
 use gossip_workshop::time::{Duration, Instant};
 

@@ -2,10 +2,10 @@
 
 use crate::questions::micros;
 use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::frame::{Frame, bits};
 use gossip_workshop::engine::reports::Query;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionAction, QuestionKind};
+use gossip_workshop::explain::{ActionQuestion, QuestionAction, QuestionKind};
 use gossip_workshop::observe::Bare;
-use gossip_workshop::observe::frame::{Frame, bits};
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::consul::Consul;
 use gossip_workshop::protocols::program::STARTER;

@@ -4,7 +4,7 @@
 use super::cluster::Cluster;
 use super::{Verdict, verdict};
 use crate::questions::micros;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionAction, QuestionKind};
+use gossip_workshop::explain::{ActionQuestion, QuestionAction, QuestionKind};
 use gossip_workshop::protocol::Belief;
 
 pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {

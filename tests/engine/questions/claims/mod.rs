@@ -21,7 +21,7 @@ use super::report;
 use clients::Clients;
 use cluster::Cluster;
 use gossip_workshop::dice::{Dice, Purpose};
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind};
+use gossip_workshop::explain::{ActionQuestion, QuestionKind};
 use gossip_workshop::registry::Registry;
 use gossip_workshop::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};

@@ -4,8 +4,8 @@ use super::clients::Clients;
 use super::cluster::Cluster;
 use super::{Verdict, has_removal, verdict};
 use crate::questions::micros;
-use gossip_workshop::engine::reports::questions::QuestionAction::{Failover, Inject, Write};
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, QuestionOutcome};
+use gossip_workshop::explain::QuestionAction::{Failover, Inject, Write};
+use gossip_workshop::explain::{ActionQuestion, QuestionKind, QuestionOutcome};
 
 pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) -> Verdict {
     let is_instant = question.end == Some(question.start);

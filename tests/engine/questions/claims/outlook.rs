@@ -3,9 +3,7 @@
 use super::cluster::Cluster;
 use super::{Verdict, summary, verdict};
 use crate::questions::latest;
-use gossip_workshop::engine::reports::questions::{
-    ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting,
-};
+use gossip_workshop::explain::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting};
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::report::Reason;
 use gossip_workshop::time::Duration;

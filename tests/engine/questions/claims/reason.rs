@@ -4,7 +4,7 @@ use super::clients::Clients;
 use super::cluster::{Cluster, SHARD_KEYS};
 use super::outlook::LONG;
 use super::{Verdict, has_removal, outcome, verdict};
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind};
+use gossip_workshop::explain::{ActionQuestion, QuestionKind};
 use gossip_workshop::report::Reason;
 
 pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) -> Verdict {

@@ -6,7 +6,7 @@ use super::clients::Clients;
 use super::cluster::{Cluster, SHARD_KEYS};
 use super::{Verdict, verdict};
 use gossip_workshop::dice::Dice;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, QuestionState};
+use gossip_workshop::explain::{ActionQuestion, QuestionKind, QuestionState};
 use gossip_workshop::time::Duration;
 
 /// A request that takes longer than this counts as hanging.

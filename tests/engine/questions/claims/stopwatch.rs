@@ -3,7 +3,7 @@
 use super::cluster::Cluster;
 use super::{Verdict, as_asked_in, has_removal, verdict};
 use crate::questions::micros;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, NodeAnswer, QuestionKind, QuestionOutcome};
+use gossip_workshop::explain::{ActionQuestion, NodeAnswer, QuestionKind, QuestionOutcome};
 use gossip_workshop::report::Reason;
 
 pub fn check_count(cluster: &Cluster, question: &ActionQuestion) -> Verdict {

@@ -3,8 +3,9 @@
 use super::cluster::Cluster;
 use super::{Verdict, as_asked_in, verdict};
 use crate::questions::micros;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, AnswerChange, NodeAnswer, Trigger};
-use gossip_workshop::engine::trace::{Trace, TraceEvent};
+use gossip_workshop::engine::trace::Trace;
+use gossip_workshop::explain::causes::TraceEvent;
+use gossip_workshop::explain::{ActionQuestion, AnswerChange, NodeAnswer, Trigger};
 use gossip_workshop::time::Duration;
 
 /// Checks the most recent change to yes that a message caused.

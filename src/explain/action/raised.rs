@@ -1,0 +1,112 @@
+//! A question as its command raised it, and when it supersedes an earlier one.
+
+use crate::explain::model::topic::Topic;
+#[cfg(doc)]
+use crate::explain::output::ActionQuestion;
+use crate::explain::output::{
+    Newcomer, OutageCause, QuestionAction as Action, QuestionLink, QuestionStep, SeriesCommand,
+};
+use crate::protocol::NodeId;
+use crate::sim::query::World;
+use crate::time::Instant;
+use std::ops::Range;
+
+/// What to track after a command: the action, the nodes that it affected, and the condition to wait for.
+#[derive(Clone)]
+pub(crate) struct Raised {
+    /// How many commands had run, including the one that raised the question.
+    pub acted: usize,
+    pub start: Instant,
+    pub action: Action,
+    pub subjects: Vec<NodeId>,
+    pub topic: Topic,
+    /// The command's own writes, if a merge rule makes `topic` cover those of other writers too.
+    pub own_writes: Option<Topic>,
+    /// The earliest time at which the action can count as complete, such as the end of a rolling restart.
+    pub earliest_end: Instant,
+    pub link: Option<QuestionLink>,
+    pub newcomer: Option<Newcomer>,
+    pub series: Series,
+    /// See [`ActionQuestion::interrupts`].
+    pub interrupts: bool,
+    /// Whether a failover or an election was pending just before the command.
+    pub was_disturbed: bool,
+    /// See [`ActionQuestion::outage_cause`].
+    pub outage_cause: Option<OutageCause>,
+}
+
+/// Consecutive kills, or consecutive restarts, that are tracked as one action.
+#[derive(Clone, Default)]
+pub(crate) struct Series {
+    /// The merged commands. Empty if there is only one.
+    pub commands: Vec<SeriesCommand>,
+    /// When each affected node was first suspected, declared dead or seen alive, in order of time.
+    pub(super) milestones: Vec<QuestionStep>,
+    /// The first time that a master which these commands did not affect was declared dead. An earlier action may have
+    /// caused the outage.
+    pub(super) other_outage: Option<QuestionStep>,
+}
+
+impl Raised {
+    /// Returns a key that identifies the question. A replayed write has no command, so `acted` alone is not unique.
+    pub fn key(&self) -> (usize, Instant) {
+        (self.acted, self.start)
+    }
+
+    /// Returns the index of the question's command as a range, which is empty before the first command.
+    pub fn command(&self) -> Range<usize> {
+        self.acted.saturating_sub(1)..self.acted
+    }
+
+    pub fn is_about_outage(&self) -> bool {
+        matches!(self.topic, Topic::Service(_) | Topic::Leader)
+    }
+}
+
+pub(crate) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
+    let (acted, start) = (world.acted(), world.now());
+    Raised {
+        acted,
+        start,
+        action,
+        subjects,
+        topic,
+        own_writes: None,
+        earliest_end: Instant::ZERO,
+        link: None,
+        newcomer: None,
+        series: Series::default(),
+        interrupts: false,
+        was_disturbed: false,
+        outage_cause: None,
+    }
+}
+
+pub(crate) fn is_update(action: Action) -> bool {
+    matches!(action, Action::Inject | Action::Remove)
+}
+
+pub(crate) fn is_repair(action: Action) -> bool {
+    matches!(action, Action::Restart | Action::Resume | Action::Heal)
+}
+
+pub(crate) fn is_about_process(action: Action) -> bool {
+    matches!(action, Action::Kill | Action::Restart | Action::Pause | Action::Resume | Action::Join | Action::Leave)
+}
+
+pub(crate) fn is_about_network(action: Action) -> bool {
+    matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal)
+}
+
+/// Returns whether a new question supersedes an old one, because it asks the same or undoes the old one's action.
+pub(crate) fn ends(new: &Raised, old: &Raised) -> bool {
+    let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
+    // A spreading update must stay on display after a second kill, so the second kill replaces the first.
+    new.interrupts && old.action == Action::Kill
+        || new.topic.replaces(&old.topic)
+        || is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
+        || new.action != Action::Heal
+            && is_about_network(new.action)
+            && matches!(old.topic, Topic::Back(_) | Topic::Members)
+        || is_about_network(new.action) && is_about_network(old.action)
+}

@@ -1,0 +1,186 @@
+//! Tracks each node's view of a set of members (the *subjects*), at a constant amortized cost per change.
+//!
+//! A node's [`NodeAnswer`] depends only on whether some subject shows each of the two kinds of [`Evidence`], so one
+//! example of each is enough. The subjects are searched again only when a node changes its view of its example.
+
+use super::staged_leave::is_removed;
+use crate::explain::model::sides::Sides;
+use crate::explain::output::NodeAnswer;
+use crate::protocol::{Belief, NodeId};
+use crate::sim::query::predicates::is_member;
+use crate::sim::query::{Truth, World};
+
+/// The largest cluster in which every pair of nodes is checked after a partition. In a larger one, that would delay the
+/// command. There, the other sides are assumed to have declared a node dead if the number of nodes that list it equals
+/// the size of its own side.
+const MAX_PAIRWISE_NODES: u32 = 2_000;
+
+/// The status that a node should hold for each of the surveyed members.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Expected {
+    Alive,
+    /// Neither alive nor suspected, as in the lab's detection times.
+    Gone,
+    /// No longer a member. A node that the others merely cannot reach has not left.
+    Removed,
+}
+
+/// Which nodes' views are checked. A node's view of itself, or of a member that it does not monitor, never is.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Audience {
+    /// All nodes except the surveyed members themselves.
+    Others,
+    Everyone,
+    /// Every node, but only for the members on other sides of the partition.
+    OtherSides,
+}
+
+/// A property of a node's view, which one surveyed member (the *subject*) is enough to demonstrate.
+#[derive(Clone, Copy)]
+enum Evidence {
+    /// The node does not hold the expected status for the subject.
+    Wrong,
+    /// The node has begun to notice that the subject is gone, or no longer counts a live subject as a member.
+    Doubting,
+}
+
+const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Doubting];
+
+#[derive(Clone)]
+pub(crate) struct Survey {
+    pub(super) expected: Expected,
+    audience: Audience,
+    /// The nodes that the survey is about, in ascending order.
+    pub subjects: Vec<NodeId>,
+    is_subject: Vec<bool>,
+    /// Whether a node knows of a subject as soon as its ring includes it.
+    pub counts_rings: bool,
+    /// For each node whose view is checked, one member that demonstrates each kind of [`Evidence`], if any does.
+    examples: Vec<Option<[Option<NodeId>; 2]>>,
+}
+
+/// Returns whether `node` has a ring with `subject` in it, but has yet to hear from `subject` itself.
+pub(crate) fn knows_from_ring(world: &dyn World, node: NodeId, subject: NodeId) -> bool {
+    world.belief(node, subject) == Belief::Unknown
+        && world.membership_changes(node).ring_includes(subject) == Some(true)
+}
+
+impl Survey {
+    pub(super) fn new(
+        world: &dyn World,
+        sides: &Sides,
+        expected: Expected,
+        audience: Audience,
+        subjects: Vec<NodeId>,
+    ) -> Self {
+        let mut is_subject = vec![false; world.settings().nodes as usize];
+        subjects.iter().for_each(|subject| is_subject[subject.index()] = true);
+        let mut survey = Self { expected, audience, subjects, is_subject, counts_rings: false, examples: Vec::new() };
+        let candidates = EVIDENCE.map(|evidence| survey.candidates(world, sides, evidence));
+        let ask = |node: NodeId| {
+            let is_asked = audience != Audience::Others
+                || !survey.is_subject[node.index()] && survey.subjects.iter().any(|one| world.monitors(node, *one));
+            let example = |evidence| {
+                let mut candidates = candidates[evidence as usize][sides.side(node)].iter().copied();
+                candidates.find(|subject| survey.shows(world, sides, evidence, node, *subject))
+            };
+            (is_asked && world.truth(node) != Truth::Crashed).then(|| EVIDENCE.map(example))
+        };
+        survey.examples = world.nodes().map(ask).collect();
+        survey
+    }
+
+    /// Returns, for each side of a partition, the subjects that its nodes should check for `evidence`, judging by the
+    /// cluster-wide status counts. Without a partition, there is one side.
+    fn candidates(&self, world: &dyn World, sides: &Sides, evidence: Evidence) -> Vec<Vec<NodeId>> {
+        let (census, is_split) = (world.census().unwrap_or_default(), self.audience == Audience::OtherSides);
+        let mut companions = vec![0; sides.count()];
+        if is_split && world.settings().nodes > MAX_PAIRWISE_NODES {
+            self.subjects.iter().for_each(|node| companions[sides.side(*node)] += 1);
+        }
+        let is_candidate = |subject: &NodeId| {
+            let Some(opinion) = census.opinions().get(subject.index()) else { return true };
+            let members = opinion.of(Belief::Alive) + opinion.of(Belief::Suspect);
+            match (self.expected, evidence) {
+                (Expected::Removed, _) => true,
+                (Expected::Gone, Evidence::Wrong) => members != companions[sides.side(*subject)],
+                (Expected::Alive, Evidence::Doubting) => members < world.tally().up,
+                _ => opinion.of(Belief::Alive) < world.tally().up,
+            }
+        };
+        let all: Vec<_> = self.subjects.iter().copied().filter(is_candidate).collect();
+        let of_side = |side| all.iter().copied().filter(|node| !is_split || sides.side(*node) != side).collect();
+        (0..sides.count()).map(of_side).collect()
+    }
+
+    fn concerns(&self, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
+        node != subject && (self.audience != Audience::OtherSides || sides.side(node) != sides.side(subject))
+    }
+
+    fn fits(&self, evidence: Evidence, belief: Belief) -> bool {
+        match (self.expected, evidence) {
+            (Expected::Removed, _) => !is_removed(belief),
+            (Expected::Gone, Evidence::Wrong) => is_member(belief),
+            (Expected::Alive, Evidence::Doubting) => !is_member(belief),
+            _ => belief != Belief::Alive,
+        }
+    }
+
+    fn shows(&self, world: &dyn World, sides: &Sides, evidence: Evidence, node: NodeId, subject: NodeId) -> bool {
+        self.concerns(sides, node, subject)
+            && self.fits(evidence, world.belief(node, subject))
+            && world.monitors(node, subject)
+            && !(self.counts_rings && knows_from_ring(world, node, subject))
+    }
+
+    pub fn is_wrong(&self, world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
+        self.shows(world, sides, Evidence::Wrong, node, subject)
+    }
+
+    /// Returns one surveyed member for which `node` holds the wrong status.
+    pub fn mistake(&self, node: NodeId) -> Option<NodeId> {
+        self.examples[node.index()]?[Evidence::Wrong as usize]
+    }
+
+    pub fn answer(&self, node: NodeId) -> NodeAnswer {
+        match self.examples[node.index()] {
+            None => NodeAnswer::Unasked,
+            Some([None, _]) => NodeAnswer::Yes,
+            Some([_, shaken]) if shaken.is_some() == (self.expected == Expected::Gone) => NodeAnswer::Doubt,
+            Some(_) => NodeAnswer::No,
+        }
+    }
+
+    /// Makes the survey count the nodes that have the new ring, if a join spreads with the ring.
+    pub fn follow_join(&mut self, world: &dyn World, sides: &Sides) {
+        self.counts_rings =
+            self.subjects.iter().any(|subject| world.membership_changes(*subject).ring_includes(*subject).is_some());
+        for node in world.nodes() {
+            self.update_ring(world, sides, node);
+        }
+    }
+
+    /// Rereads the ring of `node`, which changes without a note. Returns the subject that changed its [`NodeAnswer`].
+    pub fn update_ring(&mut self, world: &dyn World, sides: &Sides, node: NodeId) -> Option<NodeId> {
+        let missing = self.mistake(node).filter(|_| self.counts_rings)?;
+        self.update(world, sides, node, missing).then_some(missing)
+    }
+
+    /// Rereads the status that `node` holds for `subject`. Returns whether that changed the node's [`NodeAnswer`].
+    pub fn update(&mut self, world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
+        let is_subject = self.is_subject.get(subject.index()) == Some(&true);
+        let Some(mut examples) = self.examples[node.index()].filter(|_| is_subject) else { return false };
+        for (evidence, example) in EVIDENCE.into_iter().zip(&mut examples) {
+            let shows = |subject: &NodeId| self.shows(world, sides, evidence, node, *subject);
+            if example.is_none() {
+                *example = Some(subject).filter(shows);
+            } else if *example == Some(subject) {
+                let (before, after) = self.subjects.split_at(self.subjects.partition_point(|other| *other < subject));
+                *example = after.iter().chain(before).copied().find(shows);
+            }
+        }
+        let old = self.answer(node);
+        self.examples[node.index()] = Some(examples);
+        self.answer(node) != old
+    }
+}

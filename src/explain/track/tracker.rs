@@ -1,0 +1,181 @@
+//! Updates a [question](super::super) incrementally: after each handler, it checks only the node that ran it.
+
+use crate::explain::action::raised::Raised;
+use crate::explain::check;
+use crate::explain::check::store::Watch;
+use crate::explain::check::survey::Survey;
+use crate::explain::check::{membership, spread};
+use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::sides::Sides;
+use crate::explain::model::topic::Topic;
+use crate::explain::output::{NodeAnswer, QuestionAction};
+use crate::protocol::{Means, NodeId, Note, Update};
+use crate::report::Leadership;
+use crate::sim::query::World;
+use crate::time::Instant;
+
+/// The largest cluster in which every report recomputes what an outage is waiting for. A larger cluster does so once
+/// per round. Node counts are always exact.
+const MAX_EXACT_OUTAGE_NODES: u32 = 24;
+
+/// The state needed to update incrementally which nodes meet the tracked condition, between two checks of all nodes.
+#[derive(Clone)]
+pub(super) enum Tracker {
+    /// The tracked updates, and how many of them are expired tombstones. Empty until the update has been written.
+    Updates(Vec<Update>, usize),
+    Average(f64),
+    Beliefs(Survey),
+    /// The nodes that take part in elections, in order. Their answers depend on one another.
+    Servers(Vec<(NodeId, Leadership)>),
+    /// Each node's group and whether the node accepts clients, followed by the time at which to check all nodes again
+    /// even if none of that changes.
+    Shards(Vec<(usize, bool)>, Option<Instant>),
+    Replicas(Vec<Watch>),
+    /// No handler can affect the tracked condition. Only a command can.
+    Idle,
+}
+
+/// How a handler has changed which nodes meet the tracked condition.
+pub(super) enum Finding {
+    Nothing,
+    /// The handler's node now has this answer. Includes the peer whose status change caused it, if any.
+    Answer(NodeAnswer, Option<NodeId>),
+    /// Any node may be affected, so all must be checked again.
+    PollAgain,
+}
+
+impl Tracker {
+    /// Checks `topic` at every node, and returns the result together with a tracker that keeps it up to date.
+    pub fn start(Raised { topic, action, .. }: &Raised, world: &dyn World, sides: &Sides) -> (Self, Poll) {
+        if let Some(mut survey) = membership::survey(topic, world, sides) {
+            if let (Topic::Back(_), QuestionAction::Join) = (topic, action) {
+                survey.follow_join(world, sides);
+            }
+            let poll = membership::ask(topic, world, sides, &survey);
+            return (Self::Beliefs(survey), poll);
+        }
+        let poll = check::poll(topic, world, sides);
+        let servers = || Vec::from_iter(world.nodes().filter_map(|node| Some((node, world.leadership(node)?))));
+        let tracker = match topic {
+            Topic::Updates(_) | Topic::Held { .. } => match servers() {
+                servers if servers.is_empty() => {
+                    let updates = spread::updates_of(topic, world);
+                    let purged = spread::count_purged(world, &updates);
+                    Self::Updates(updates, purged)
+                }
+                servers => Self::Servers(servers),
+            },
+            Topic::Leader => Self::Servers(servers()),
+            Topic::Average => Self::Average(poll.average.unwrap_or_default()),
+            Topic::Service(_) => {
+                let is_sampled = world.settings().nodes > MAX_EXACT_OUTAGE_NODES && poll.outlook != Outlook::Answered;
+                let roles = world.nodes().map(|node| role(world, node)).collect();
+                Self::Shards(roles, is_sampled.then(|| world.now() + world.interval()))
+            }
+            Topic::Write(write) => {
+                Self::Replicas(write.parts(world).iter().map(|part| Watch::new(world, sides, part)).collect())
+            }
+            // A membership topic gets here only if it has no survey, because its subjects are paused or down.
+            Topic::Dead(_) | Topic::Left { .. } | Topic::Back(_) | Topic::Split | Topic::Members => Self::Idle,
+        };
+        (tracker, poll)
+    }
+
+    /// Returns whether the tracked condition can change even in a handler that reports no [`Note`].
+    pub fn needs_every_handler(&self) -> bool {
+        match self {
+            Self::Updates(..) | Self::Idle => false,
+            Self::Beliefs(survey) => survey.counts_rings,
+            _ => true,
+        }
+    }
+
+    /// Like [`Self::needs_every_handler`], but for the handlers of one node.
+    pub fn needs_handlers_of(&self, node: NodeId) -> bool {
+        match self {
+            Self::Servers(servers) => servers.binary_search_by_key(&node, |(id, _)| *id).is_ok(),
+            _ => self.needs_every_handler(),
+        }
+    }
+
+    /// Returns whether the tracked updates are unaffected, because `notes` only concern updates from other writers.
+    pub fn ignores(&self, notes: &[(NodeId, Note)]) -> bool {
+        let Self::Updates(updates, _) = self else { return false };
+        let is_unrelated = |note: &Note| match note {
+            Note::Learned { update, .. } => updates.iter().all(|own| own.subject != update.subject),
+            Note::Needed(_) | Note::Spreading(_) => true,
+            _ => false,
+        };
+        !updates.is_empty() && notes.iter().all(|(_, note)| is_unrelated(note))
+    }
+
+    /// Checks whether a handler that reported `notes` has changed the tracked condition at `node`. `old` is the node's
+    /// previous answer.
+    pub fn check(
+        &mut self,
+        world: &dyn World,
+        sides: &Sides,
+        node: NodeId,
+        old: NodeAnswer,
+        notes: &[(NodeId, Note)],
+    ) -> Finding {
+        let has = |test: &dyn Fn(&Note) -> bool| notes.iter().any(|(_, note)| test(note));
+        let is_about_update = |note: &Note| matches!(note, Note::Learned { .. } | Note::Dropped(_) | Note::Forgot(_));
+        let poll_if = |has_changed| if has_changed { Finding::PollAgain } else { Finding::Nothing };
+        let answer = |is_yes| Finding::Answer(NodeAnswer::of(is_yes), None);
+        match self {
+            Self::Updates(updates, _) if updates.is_empty() => {
+                poll_if(has(&|note| matches!(note, Note::Learned { means: Means::Own, .. })))
+            }
+            Self::Updates(..) if old == NodeAnswer::Unasked || !has(&is_about_update) => Finding::Nothing,
+            // Once a node has purged a tombstone, nobody waits for it.
+            Self::Updates(updates, purged)
+                if has(&|note| matches!(note, Note::Forgot(_))) && spread::count_purged(world, updates) > *purged =>
+            {
+                Finding::PollAgain
+            }
+            Self::Updates(updates, _) => answer(spread::has_updates(world, node, updates)),
+            Self::Average(average) => answer(spread::has_average(world, node, *average)),
+            Self::Beliefs(survey) => {
+                let mut cause = survey.update_ring(world, sides, node);
+                for (_, note) in notes {
+                    if let Note::Believes { subject, .. } = *note
+                        && survey.update(world, sides, node, subject)
+                    {
+                        cause = Some(subject);
+                    }
+                }
+                cause.map_or(Finding::Nothing, |_| Finding::Answer(survey.answer(node), cause))
+            }
+            Self::Servers(servers) => {
+                let known = servers.binary_search_by_key(&node, |(id, _)| *id).ok().map(|index| &servers[index].1);
+                poll_if(has(&is_about_update) || world.leadership(node).as_ref() != known)
+            }
+            Self::Shards(roles, next_poll) => poll_if(
+                has(&|note| matches!(note, Note::Serves(_) | Note::TookOver { .. }))
+                    || roles[node.index()] != role(world, node)
+                    || next_poll.is_some_and(|due| world.now() >= due),
+            ),
+            Self::Replicas(watches) => poll_if(watches.iter().any(|watch| watch.has_changed(world, node))),
+            Self::Idle => Finding::Nothing,
+        }
+    }
+
+    /// Returns `poll` with its `outlook` (what the cluster is waiting for) recomputed. The outlook depends on more than
+    /// the nodes' answers, such as messages in flight.
+    pub fn judge(&self, topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Poll {
+        match self {
+            Self::Updates(updates, _) if !updates.is_empty() => {
+                spread::judge_updates(world, sides, updates, poll.clone())
+            }
+            Self::Average(_) => spread::judge_average(world, sides, poll.clone()),
+            Self::Beliefs(survey) => membership::judge(topic, world, sides, survey, poll.clone()),
+            Self::Shards(_, Some(_)) => poll.clone(),
+            _ => check::poll(topic, world, sides),
+        }
+    }
+}
+
+fn role(world: &dyn World, node: NodeId) -> (usize, bool) {
+    (world.group(node), world.accepts_clients(node))
+}
