@@ -72,7 +72,7 @@ test('a new node waits outside the ring, and touches no other node', () => {
       const { scene, distanceOf } = drawn(`protocol cassandra; nodes ${nodes}; at 1s add-node`, 2, size);
       const { x, y, radius, members } = scene.layout;
       const where = `${nodes} nodes, ${size.width} wide`;
-      assert.ok(distanceOf(nodes + 1) > 1.15 && members.every((node) => distanceOf(node) < 1.01), where);
+      assert.ok(distanceOf(nodes + 1) > 1.1 && members.every((node) => distanceOf(node) < 1.01), where);
       const nearest = Math.min(...members.map((node) => Math.hypot(x[node - 1] - x[nodes], y[node - 1] - y[nodes])));
       assert.ok(nearest > 2.2 * radius, `${where}: ${nearest / radius} radii`);
     }

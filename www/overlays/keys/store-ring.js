@@ -16,11 +16,8 @@ const CORNERS = [
   [1, 1],
   [1, -1],
 ];
-/**
- * A node waits at the edge beyond its empty place, moved by this share toward the corner. Less would leave it on the
- * ring's line, and more would crowd a neighbor.
- */
-const CORNER_PULL = 0.25;
+/** A node waits at the edge beyond its empty place. Among few nodes, there is room to move it toward the corner. */
+const CORNER_PULL = { share: 0.4, maxNodes: 7 };
 
 /**
  * Returns one place on the ellipse for each node, relative to its middle. The top lies between the first and the
@@ -51,13 +48,14 @@ export function placeOnStoreRing(layout, members, sides = []) {
   const { track, middle, count } = layout;
   if (!members || !track || !layout.isEllipse || count - members.length > CORNERS.length) return layout;
   const places = placesOn(layout, track);
+  const pull = count <= CORNER_PULL.maxNodes ? CORNER_PULL.share : 0;
   const corners = CORNERS.map(([right, down]) => {
     const distanceTo = (/** @type {typeof places[0]} */ { x, y }) =>
       Math.hypot(x / track.rx - right, y / track.ry - down);
     const nearest = places.reduce((best, place) => (distanceTo(place) < distanceTo(best) ? place : best));
     const toEdge = Math.min(track.rx / Math.abs(nearest.x), track.ry / Math.abs(nearest.y));
-    const x = CORNER_PULL * right * track.rx + (1 - CORNER_PULL) * toEdge * nearest.x;
-    const y = CORNER_PULL * down * track.ry + (1 - CORNER_PULL) * toEdge * nearest.y;
+    const x = pull * right * track.rx + (1 - pull) * toEdge * nearest.x;
+    const y = pull * down * track.ry + (1 - pull) * toEdge * nearest.y;
     // The first member stands left of the top, and the second right of it.
     return { x, y, nearest, side: sides[members[right > 0 ? 1 : 0] - 1] };
   });
