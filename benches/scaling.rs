@@ -2,7 +2,7 @@
 
 use crate::workloads::begin;
 use cpu_time::ProcessTime;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocols::dynamo::Dynamo;
 use gossip_workshop::protocols::redis::Redis;
 use gossip_workshop::settings::Setup;
@@ -15,7 +15,7 @@ pub fn print() {
     println!("Dynamo: 10,000 nodes take {:.1} × as long as 1,000, at most 15", large / small);
 
     let commands = "at 5s kill 1-333,1334-1666; at 40s restart all";
-    let mut run = begin::<Redis, Bare>(&setup(&format!("protocol redis; nodes 2000; {commands}")));
+    let mut run = begin::<Redis, NoopObserver>(&setup(&format!("protocol redis; nodes 2000; {commands}")));
     let [idle, _, restart] = [4_999, 39_999, 41_000].map(|millis| {
         let (start, sent) = (ProcessTime::now(), run.tally().sent);
         run.advance(Instant::from_micros(millis * 1_000), u64::MAX);
@@ -29,7 +29,7 @@ pub fn print() {
 /// Returns the CPU seconds for setting up a cluster and spreading one update for ten simulated seconds.
 fn dynamo(nodes: u32) -> f64 {
     let start = ProcessTime::now();
-    let mut run = begin::<Dynamo, Bare>(&setup(&format!("protocol dynamo; nodes {nodes}; at 0s inject 1")));
+    let mut run = begin::<Dynamo, NoopObserver>(&setup(&format!("protocol dynamo; nodes {nodes}; at 0s inject 1")));
     run.advance(Instant::from_micros(10_000_000), u64::MAX);
     start.elapsed().as_secs_f64()
 }

@@ -1,8 +1,8 @@
 //! The list of workloads, and the code that runs each on the engine.
 
 use gossip_workshop::observe::recorder::Recorder;
-use gossip_workshop::observe::{Bare, Observer};
-use gossip_workshop::protocol::{Course, NodeId, Protocol, Sprint};
+use gossip_workshop::observe::{NoopObserver, Observer};
+use gossip_workshop::protocol::{FastPath, NodeId, Protocol, RunLimits};
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
@@ -31,7 +31,7 @@ pub struct Workload {
 #[derive(Default)]
 pub struct Memory {
     buffers: Buffers,
-    sprint: Option<(u32, &'static str, Box<dyn Sprint>)>,
+    fast_path: Option<(u32, &'static str, Box<dyn FastPath>)>,
     seed: u32,
 }
 
@@ -46,22 +46,22 @@ const SLICE: u64 = 2_048;
 /// general` and `W3 recorded` finish in one call, in which redundant messages are only counted. `W3 played` advances in
 /// slices, as the web page does.
 pub const WORKLOADS: &[Workload] = &[
-    rounds("W1 push", "message", 1_000, floor_push, |n, m| sprint("push", n, m)),
-    rounds("W1 push", "message", 100_000, floor_push, |n, m| sprint("push", n, m)),
-    rounds("W1 push", "message", 1_000_000, floor_push, |n, m| sprint("push", n, m)),
-    rounds("W2 push-pull", "contact", 1_000, floor_push_pull, |n, m| sprint("push-pull", n, m)),
-    rounds("W2 push-pull", "contact", 100_000, floor_push_pull, |n, m| sprint("push-pull", n, m)),
-    rounds("W2 push-pull", "contact", 1_000_000, floor_push_pull, |n, m| sprint("push-pull", n, m)),
-    events("W3 bare", 10_000, Some(2.5), |n, m| sprint(TIMERS, n, m)),
-    events("W3 bare", 100_000, Some(2.5), |n, m| sprint(TIMERS, n, m)),
-    events("W3 bare", 1_000_000, Some(2.5), |n, m| sprint(TIMERS, n, m)),
-    events("W3 general", 10_000, None, timers::<Bare, WHOLE>),
-    events("W3 general", 100_000, None, timers::<Bare, WHOLE>),
+    rounds("W1 push", "message", 1_000, floor_push, |n, m| fast_path("push", n, m)),
+    rounds("W1 push", "message", 100_000, floor_push, |n, m| fast_path("push", n, m)),
+    rounds("W1 push", "message", 1_000_000, floor_push, |n, m| fast_path("push", n, m)),
+    rounds("W2 push-pull", "contact", 1_000, floor_push_pull, |n, m| fast_path("push-pull", n, m)),
+    rounds("W2 push-pull", "contact", 100_000, floor_push_pull, |n, m| fast_path("push-pull", n, m)),
+    rounds("W2 push-pull", "contact", 1_000_000, floor_push_pull, |n, m| fast_path("push-pull", n, m)),
+    events("W3 bare", 10_000, Some(2.5), |n, m| fast_path(TIMERS, n, m)),
+    events("W3 bare", 100_000, Some(2.5), |n, m| fast_path(TIMERS, n, m)),
+    events("W3 bare", 1_000_000, Some(2.5), |n, m| fast_path(TIMERS, n, m)),
+    events("W3 general", 10_000, None, timers::<NoopObserver, WHOLE>),
+    events("W3 general", 100_000, None, timers::<NoopObserver, WHOLE>),
     events("W3 recorded", 10_000, Some(4.0), timers::<Recorder, WHOLE>),
     events("W3 recorded", 100_000, Some(4.0), timers::<Recorder, WHOLE>),
     events("W3 played", 10_000, None, timers::<Recorder, SLICE>),
-    members("W4 bare", 1_000, Some(3.5), swim::<Bare>),
-    members("W4 bare", 10_000, Some(5.0), swim::<Bare>),
+    members("W4 bare", 1_000, Some(3.5), swim::<NoopObserver>),
+    members("W4 bare", 10_000, Some(5.0), swim::<NoopObserver>),
     members("W4 recorded", 1_000, None, swim::<Recorder>),
     members("W4 recorded", 10_000, None, swim::<Recorder>),
     rounds("W5 1,000 seeds", "message", 1_000, floor_sweep, engine_sweep),
@@ -121,16 +121,16 @@ const W3: &[(&str, &str)] = &[("fanout", "3"), ("loss", "1%"), ("latency", "10ms
 
 /// Runs one rumor on the fast path. With rounds, it runs until all nodes are informed, and counts messages for push and
 /// contacts (a request and its reply) for push-pull. With timers, it counts events.
-fn sprint(mode: &'static str, nodes: u32, memory: &mut Memory) -> Done {
+fn fast_path(mode: &'static str, nodes: u32, memory: &mut Memory) -> Done {
     let seed = memory.next() as u32;
-    if memory.sprint.as_ref().is_none_or(|(n, m, _)| (*n, *m) != (nodes, mode)) {
+    if memory.fast_path.as_ref().is_none_or(|(n, m, _)| (*n, *m) != (nodes, mode)) {
         let knobs = if mode == TIMERS { W3 } else { &[("clock", "rounds"), ("mode", mode)] };
         let (settings, _) = prepare::<Rumor>(&setup("rumor", nodes, 1, knobs, "0s inject 1")).expect("a plain run");
-        memory.sprint = Some((nodes, mode, Rumor::sprint(&settings).expect("a plain run")));
+        memory.fast_path = Some((nodes, mode, Rumor::fast_path(&settings).expect("a plain run")));
     }
-    let Some((_, _, sprint)) = &mut memory.sprint else { unreachable!("made above") };
+    let Some((_, _, fast_path)) = &mut memory.fast_path else { unreachable!("made above") };
     let latest = if mode == TIMERS { Instant::from_micros(SECONDS * 1_000_000) } else { Instant::NEVER };
-    let total = sprint.run(seed, NodeId::new(1), Course { latest, ends_when_all_know: mode != TIMERS });
+    let total = fast_path.run(seed, NodeId::new(1), RunLimits { latest, ends_when_all_know: mode != TIMERS });
     let units = match mode {
         TIMERS => total.events,
         "push" => total.sent,
@@ -165,5 +165,5 @@ fn floor_sweep(nodes: u32, memory: &mut Memory) -> Done {
 }
 
 fn engine_sweep(nodes: u32, memory: &mut Memory) -> Done {
-    Done { units: (0..SEEDS).map(|_| sprint("push", nodes, memory).units).sum() }
+    Done { units: (0..SEEDS).map(|_| fast_path("push", nodes, memory).units).sum() }
 }

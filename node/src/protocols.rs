@@ -30,7 +30,7 @@ mod tests {
     use super::*;
     use gossip_workshop::dice::{Dice, Purpose};
     use gossip_workshop::host::Times;
-    use gossip_workshop::host::erased::{Member, Wish};
+    use gossip_workshop::host::erased::{HostEffect, Member};
     use gossip_workshop::protocol::{NodeId, Order, Start};
     use gossip_workshop::settings::Setup;
     use gossip_workshop::time::Instant;
@@ -83,10 +83,10 @@ mod tests {
                 if (step + node) % 97 == 0 {
                     let _ = cluster[node].order(now(step), Order::Inject);
                 }
-                for wish in cluster[node].wishes() {
-                    let Wish::Send { to, bytes, .. } = wish else { continue };
+                for effect in cluster[node].take_effects() {
+                    let HostEffect::Send { to, bytes, .. } = effect else { continue };
                     if to != NodeId::NOBODY && to.number() <= NODES {
-                        cluster[to.index()].hear(now(step), NodeId::at(node), &bytes);
+                        cluster[to.index()].receive(now(step), NodeId::at(node), &bytes);
                     }
                     if said.len() < 2_000 {
                         said.push(bytes);
@@ -96,7 +96,7 @@ mod tests {
             if !said.is_empty() {
                 let message = garbled(&said[dice.below(said.len() as u32) as usize], &mut dice);
                 let from = NodeId::new(2 + dice.below(NODES - 1));
-                taken += usize::from(cluster[0].hear(now(step), from, &message).is_some());
+                taken += usize::from(cluster[0].receive(now(step), from, &message).is_some());
             }
         }
         // The test is meaningless unless enough corrupted messages can still be decoded.

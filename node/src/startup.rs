@@ -4,7 +4,7 @@ use crate::address_book::AddressBook;
 use crate::args::{ClusterArgs, read_program};
 use crate::clock::Clock;
 use crate::protocols::PROTOCOLS;
-use gossip_workshop::host::erased::{Entry, Member, Wish};
+use gossip_workshop::host::erased::{Entry, HostEffect, Member};
 use gossip_workshop::protocol::{NodeId, Start, TopologyUse};
 use gossip_workshop::registry::Problems;
 use gossip_workshop::settings::{Settings, Setup};
@@ -52,8 +52,8 @@ pub fn open_node(
 pub fn dry_run(node: &dyn Member) -> Result<(), String> {
     let mut copy = node.copy();
     copy.start(Clock::start().now(), Start::Recovered);
-    copy.wishes().into_iter().try_for_each(|wish| match wish {
-        Wish::Fault(error) => Err(format!("The program crashed on startup: {error}")),
+    copy.take_effects().into_iter().try_for_each(|effect| match effect {
+        HostEffect::Fault(error) => Err(format!("The program crashed on startup: {error}")),
         _ => Ok(()),
     })
 }

@@ -310,7 +310,7 @@ fn input_warnings(input: &Input, matcher: &Matcher, names_files: bool) -> Vec<St
         warnings.push(fill(messages::MORE_SYNTAX_ERRORS, &[&more.to_string()]));
     }
     warnings.extend_from_slice(&matcher.unread);
-    if input.has_conditions && (matcher.off.is_some() || !matcher.reading.turned().is_empty()) {
+    if input.has_conditions && (matcher.off.is_some() || !matcher.reading.applied().is_empty()) {
         warnings.push(messages::CONDITIONS.to_string());
     }
     warnings

@@ -23,8 +23,8 @@ pub mod text;
 mod unwrap;
 
 pub use config::{Basis, Config, Refusal};
-pub use question::{Change, PLACES, Place, Question};
+pub use question::{Change, NETWORK_PROFILES, NetworkProfile, Question};
 pub use schema::{Dependency, Ring, Source};
-pub use search::{Advice, Answer, Event, Found, MEASURES, Search, Stage, Told};
+pub use search::{Advice, Answer, Conclusions, Event, Found, MEASURES, Search, Stage};
 pub use study::{Figures, Findings, STUDY_METRICS, Study};
 pub use unwrap::{File, MAX_INPUT_BYTES, Tool};

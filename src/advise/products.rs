@@ -1,6 +1,6 @@
 //! The supported products. Each is defined in its own file under `schema/`.
 
-pub use super::schema::{Key, Own, Product, Role};
+pub use super::schema::{BuiltInValue, Key, Product, Role};
 
 use super::schema::SCHEMAS;
 

@@ -12,8 +12,7 @@ use std::collections::BTreeMap;
 
 /// A network topology for the cluster, such as one rack. Configuration files do not contain this.
 #[derive(Clone, Copy, Debug, Serialize)]
-#[doc(alias = "topology")]
-pub struct Place {
+pub struct NetworkProfile {
     /// The topology's name on the command line and in URLs.
     pub name: &'static str,
     /// The simulator's network settings. Typical round trips are under 1 ms in a rack, 1 to 2 ms between the zones of a
@@ -22,13 +21,13 @@ pub struct Place {
 }
 
 /// The available topologies, from lowest to highest latency.
-pub const PLACES: &[Place] = &[
-    Place { name: "rack", knobs: &[("latency", "1ms")] },
-    Place {
+pub const NETWORK_PROFILES: &[NetworkProfile] = &[
+    NetworkProfile { name: "rack", knobs: &[("latency", "1ms")] },
+    NetworkProfile {
         name: "zones",
         knobs: &[("latency", "1ms"), ("zones", "3"), ("zone-latency", "500us..1ms"), ("loss", "0.01%")],
     },
-    Place {
+    NetworkProfile {
         name: "continents",
         knobs: &[("latency", "1ms"), ("zones", "2"), ("zone-latency", "40ms..50ms"), ("loss", "0.5%")],
     },
@@ -42,7 +41,7 @@ pub struct Question<'a> {
     /// The number of members.
     pub members: u32,
     /// The network topology.
-    pub place: &'static Place,
+    pub place: &'static NetworkProfile,
     /// How long a healthy member may pause.
     pub pause: Duration,
 }
@@ -70,7 +69,7 @@ const SOON: Duration = Duration::from_millis(2_370);
 /// The time of the crash or pause, for protocols that need to warm up first.
 const LATE: Duration = Duration::from_millis(20_370);
 /// The length of an idle run: twice memberlist's default push/pull interval.
-pub const CALM: Duration = Duration::from_secs(60);
+pub const IDLE: Duration = Duration::from_secs(60);
 
 impl Question<'_> {
     /// Returns the setup of a run in which a member crashes. The run may end once all members have detected the crash.
@@ -97,14 +96,12 @@ impl Question<'_> {
     }
 
     /// Returns the setup of an idle run, which measures background traffic for 60 seconds.
-    #[doc(alias = "idle")]
-    pub fn calm(&self, change: Option<&Change>) -> Setup {
-        self.setup(change, vec![format!("{} inject 1", CALM + Duration::from_secs(1))])
+    pub fn idle(&self, change: Option<&Change>) -> Setup {
+        self.setup(change, vec![format!("{} inject 1", IDLE + Duration::from_secs(1))])
     }
 
     /// Returns whether the protocol has a graceful `leave` command.
-    #[doc(alias = "graceful leave")]
-    pub fn says_goodbye(&self) -> bool {
+    pub fn can_leave(&self) -> bool {
         self.entry().info.deeds.iter().any(|deed| deed.name == "leave")
     }
 
@@ -145,7 +142,7 @@ impl Question<'_> {
         let product = self.reading.product;
         let mut knobs: Vec<(&str, &'static str, bool)> =
             self.written_keys().into_iter().map(|(key, knob)| (key, knob, false)).collect();
-        let settable = product.turnable().map(|(key, knob)| (key, knob, false));
+        let settable = product.configurable().map(|(key, knob)| (key, knob, false));
         let fixed = product.own.iter().map(|own| (own.knob, own.knob, true));
         for more in settable.chain(fixed) {
             if knobs.iter().all(|(_, knob, _)| *knob != more.1) {
@@ -162,7 +159,7 @@ impl Question<'_> {
     /// Returns the keys that the input sets, as it spells them. Omits variables that the product may never read.
     fn written_keys(&self) -> Vec<(&str, &'static str)> {
         let signature = super::schema::find(self.reading.product.name).ok().map(|schema| schema.signature);
-        let mut keys = self.reading.turned();
+        let mut keys = self.reading.applied();
         keys.retain(|(key, _)| !signature.is_some_and(|signature| signature.is_unread_variable(key)));
         keys
     }
@@ -175,8 +172,8 @@ impl Question<'_> {
             return true;
         }
         if change.knob == "probe-interval" {
-            let (turned, product) = (self.written_keys(), self.reading.product);
-            let named = turned.into_iter().chain(product.turnable().map(|(key, knob)| (key as &str, knob)));
+            let (applied, product) = (self.written_keys(), self.reading.product);
+            let named = applied.into_iter().chain(product.configurable().map(|(key, knob)| (key as &str, knob)));
             let key =
                 named.into_iter().find(|(_, knob)| *knob == "probe-timeout").map_or("probe-timeout", |(key, _)| key);
             let half = Duration::from_micros(interval.micros() / 2).to_string();
@@ -258,7 +255,8 @@ mod tests {
     #[test]
     fn hard_coded_settings_are_marked() {
         let reading = read("memberlist:\n  gossip_nodes: 3", Some("mimir")).unwrap();
-        let question = Question { reading: &reading, members: 100, place: &PLACES[0], pause: Duration::from_secs(1) };
+        let question =
+            Question { reading: &reading, members: 100, place: &NETWORK_PROFILES[0], pause: Duration::from_secs(1) };
         let changes = question.changes();
         assert!(
             changes

@@ -3,7 +3,7 @@
 //! The caller executes the runs. Each stage depends only on the [`Question`] and the results so far, so the page and
 //! the command line give the same advice.
 
-use super::question::{CALM, Change, Question};
+use super::question::{Change, IDLE, Question};
 use crate::lab::summary::Summary;
 use crate::settings::Setup;
 use crate::time::Duration;
@@ -51,7 +51,8 @@ pub enum Event {
     /// A member crashes. The run ends after 90% of the unchanged configuration's median detection time.
     Trial,
     /// The cluster is idle.
-    Calm,
+    #[serde(rename = "calm")]
+    Idle,
     /// A member pauses and then resumes.
     Pause,
 }
@@ -82,7 +83,8 @@ pub struct Stage {
 pub struct Found {
     pub crash: Vec<Row>,
     pub trial: Vec<Row>,
-    pub calm: Vec<Row>,
+    #[serde(rename = "calm")]
+    pub idle: Vec<Row>,
     pub pause: Vec<Row>,
 }
 
@@ -97,8 +99,8 @@ pub struct Answer {
     /// The number of false failure verdicts in runs where a member pauses.
     pub false_verdicts: Option<Summary>,
     /// The false positive rate: the share of pause runs in which a live member was declared dead.
-    #[doc(alias = "false positive rate")]
-    pub buried: Option<f64>,
+    #[serde(rename = "buried")]
+    pub false_positive_rate: Option<f64>,
     /// Seconds until an update reaches the last member. Each crash run sends one, as a proxy for a leave message.
     pub delay_last: Option<Summary>,
 }
@@ -121,8 +123,7 @@ pub struct Advice {
 
 /// The conclusions of a [`Search`] so far.
 #[derive(Clone, Debug, Serialize)]
-#[doc(alias = "conclusions")]
-pub struct Told {
+pub struct Conclusions {
     /// The results for the unchanged configuration.
     pub answer: Answer,
     /// The one setting worth changing, or `None` if there is none or the search has not found one yet.
@@ -146,7 +147,7 @@ impl Found {
         match event {
             Event::Crash => &mut self.crash,
             Event::Trial => &mut self.trial,
-            Event::Calm => &mut self.calm,
+            Event::Idle => &mut self.idle,
             Event::Pause => &mut self.pause,
         }
     }
@@ -155,12 +156,12 @@ impl Found {
         let summary = |rows: &[Row], column: usize| {
             Summary::of(rows.iter().map(|row| row[column]).filter(|value| !value.is_nan()).collect())
         };
-        let buried = self.pause.iter().filter(|row| row[2] > 0.0).count();
+        let false_positive_rate = self.pause.iter().filter(|row| row[2] > 0.0).count();
         Answer {
             detect_all: summary(&self.crash, 0),
-            bytes_rate: summary(&self.calm, 1),
+            bytes_rate: summary(&self.idle, 1),
             false_verdicts: summary(&self.pause, 2),
-            buried: (!self.pause.is_empty()).then(|| buried as f64 / self.pause.len() as f64),
+            false_positive_rate: (!self.pause.is_empty()).then(|| false_positive_rate as f64 / self.pause.len() as f64),
             delay_last: summary(&self.crash, 3),
         }
     }
@@ -207,7 +208,7 @@ impl<'a> Search<'a> {
         let now = &self.found[0];
         let [first, calms, pauses] = [FIRST, CALMS, PAUSES].map(|runs| scaled_runs(runs, self.question.members));
         let first = (Event::Crash, first.min(self.crashes));
-        let own = [first, (Event::Calm, calms), (Event::Pause, pauses), (Event::Crash, self.crashes)];
+        let own = [first, (Event::Idle, calms), (Event::Pause, pauses), (Event::Crash, self.crashes)];
         let own = own.into_iter().find_map(|(event, runs)| self.stage(event, vec![0], runs));
         // If the median run never detects the crash everywhere, assume a problem that tuning cannot fix.
         if own.is_some() || median_detection(&now.crash) == f64::INFINITY {
@@ -218,27 +219,28 @@ impl<'a> Search<'a> {
 
     /// Returns the conclusions so far.
     #[doc(alias = "conclusions")]
-    pub fn told(&self) -> Told {
+    pub fn told(&self) -> Conclusions {
         let advice = self.recommendation().ok().flatten().map(|variant| {
             let (change, answer) = (self.changes[variant - 1].clone(), self.found[variant].answer());
             Advice {
                 change,
                 answer,
                 variant,
-                spares: self.flaps() && self.buried(variant) <= MAX_FALSE_POSITIVE_RATIO * self.buried(0),
+                spares: self.flaps()
+                    && self.false_positive_rate(variant) <= MAX_FALSE_POSITIVE_RATIO * self.false_positive_rate(0),
             }
         });
         let (fixed, advice) =
             if advice.as_ref().is_some_and(|advice| advice.change.fixed) { (advice, None) } else { (None, advice) };
         let answer = self.found[0].answer();
-        let delay_last = answer.delay_last.filter(|_| self.question.says_goodbye());
-        Told { answer: Answer { delay_last, ..answer }, advice, fixed }
+        let delay_last = answer.delay_last.filter(|_| self.question.can_leave());
+        Conclusions { answer: Answer { delay_last, ..answer }, advice, fixed }
     }
 
     /// Returns the variant to recommend, if any, once its traffic is measured. `Err` holds the runs still needed.
     fn recommendation(&self) -> Result<Option<usize>, Stage> {
         let best = self.best()?;
-        self.require_runs(Event::Calm, best.into_iter().collect(), CALMS)?;
+        self.require_runs(Event::Idle, best.into_iter().collect(), CALMS)?;
         Ok(best)
     }
 
@@ -269,7 +271,7 @@ impl<'a> Search<'a> {
             let proved = |variant: &usize| median_detection(&self.found[*variant].crash);
             let mut some: Vec<usize> = some.iter().copied().filter(|variant| proved(variant) < limit).collect();
             self.require_runs(Event::Pause, some.clone(), PAUSES)?;
-            some.retain(|variant| self.buried(*variant) <= self.buried(0));
+            some.retain(|variant| self.false_positive_rate(*variant) <= self.false_positive_rate(0));
             if let Some(best) = some.into_iter().min_by(|one, other| proved(one).total_cmp(&proved(other))) {
                 return Ok(Some(best));
             }
@@ -281,23 +283,26 @@ impl<'a> Search<'a> {
     ///
     /// Returns `None` unless some variant at least halves the current rate.
     fn fewest_false_positives(&self, variants: &[usize]) -> Result<Option<usize>, Stage> {
-        let spares = |variant: &usize| self.buried(*variant) <= MAX_FALSE_POSITIVE_RATIO * self.buried(0);
+        let spares = |variant: &usize| {
+            self.false_positive_rate(*variant) <= MAX_FALSE_POSITIVE_RATIO * self.false_positive_rate(0)
+        };
         self.require_runs(Event::Pause, variants.to_vec(), TRIALS)?;
         let some: Vec<usize> = variants.iter().copied().filter(spares).collect();
         self.require_runs(Event::Pause, some.clone(), PAUSES)?;
         let some: Vec<usize> = some.into_iter().filter(spares).collect();
         self.require_runs(Event::Crash, some.clone(), CONFIRMATION_RUNS)?;
-        let cost = |variant: &usize| (self.buried(*variant), median_detection(&self.found[*variant].crash));
+        let cost =
+            |variant: &usize| (self.false_positive_rate(*variant), median_detection(&self.found[*variant].crash));
         Ok(some.into_iter().min_by(|one, other| cost(one).partial_cmp(&cost(other)).expect("both are numbers")))
     }
 
     /// Returns the share of a variant's pause runs in which a live member was declared dead.
-    fn buried(&self, variant: usize) -> f64 {
-        self.found[variant].answer().buried.unwrap_or_default()
+    fn false_positive_rate(&self, variant: usize) -> f64 {
+        self.found[variant].answer().false_positive_rate.unwrap_or_default()
     }
 
     fn flaps(&self) -> bool {
-        self.buried(0) >= FLAPPING
+        self.false_positive_rate(0) >= FLAPPING
     }
 
     /// Succeeds if each variant has `runs` runs, scaled down for a large cluster. Otherwise, `Err` holds missing runs.
@@ -313,7 +318,7 @@ impl<'a> Search<'a> {
         let change = |variant: &usize| variant.checked_sub(1).map(|place| &self.changes[place]);
         let setup = |variant: &usize| match event {
             Event::Pause => self.question.pause(change(variant)),
-            Event::Calm => self.question.calm(change(variant)),
+            Event::Idle => self.question.idle(change(variant)),
             Event::Crash | Event::Trial => self.question.crash(change(variant)),
         };
         let until = match event {
@@ -323,7 +328,7 @@ impl<'a> Search<'a> {
                 (self.question.event() + Duration::from_micros(limit as u64)).to_string()
             }
             Event::Pause => self.question.settled().to_string(),
-            Event::Calm => CALM.to_string(),
+            Event::Idle => IDLE.to_string(),
         };
         let setups = variants.iter().map(setup).collect();
         Some(Stage { event, variants, setups, until, first: 1 + fewest as u32, runs: (runs - fewest) as u32 })
@@ -332,7 +337,7 @@ impl<'a> Search<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::PLACES;
+    use super::super::NETWORK_PROFILES;
     use super::super::reading::read;
     use super::*;
 
@@ -340,7 +345,8 @@ mod tests {
     /// seconds and its number of false verdicts.
     fn conclude(text: &str, product: &str, runs: impl Fn(Option<&Change>) -> (f64, f64)) -> Option<Change> {
         let reading = read(text, Some(product)).unwrap();
-        let question = Question { reading: &reading, members: 100, place: &PLACES[0], pause: Duration::from_secs(1) };
+        let question =
+            Question { reading: &reading, members: 100, place: &NETWORK_PROFILES[0], pause: Duration::from_secs(1) };
         let mut search = Search::new(&question, 50, Vec::new());
         while let Some(stage) = search.next() {
             for variant in stage.variants {
@@ -350,7 +356,7 @@ mod tests {
             }
         }
         assert_eq!(search.told().answer.detect_all.unwrap().count, 50);
-        let Told { advice, fixed, .. } = search.told();
+        let Conclusions { advice, fixed, .. } = search.told();
         advice.or(fixed).map(|advice| advice.change)
     }
 

@@ -5,7 +5,7 @@ use super::config::Config;
 use super::messages;
 use super::question::Question;
 use super::schema::{Ring, Source};
-use super::search::{Advice, Answer, Event, MEASURES, Search, Stage, Told};
+use super::search::{Advice, Answer, Conclusions, Event, MEASURES, Search, Stage};
 use crate::knob::parse_duration;
 use crate::lab::summary::Summary;
 use crate::time::Duration;
@@ -96,7 +96,7 @@ impl<'a> Study<'a> {
 
     /// Returns the results so far.
     pub fn findings(&self) -> Findings {
-        let Told { answer, advice, fixed } = self.search.told();
+        let Conclusions { answer, advice, fixed } = self.search.told();
         let extend = |advice: Advice| self.figures(advice.variant, advice);
         Findings { answer: self.figures(0, answer), advice: advice.map(extend), fixed: fixed.map(extend) }
     }

@@ -26,8 +26,7 @@ pub enum Belief {
 
 /// Status counts for one member: how many observers hold each [`Belief`] about it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(alias = "status counts")]
-pub struct Opinion([u32; 5]);
+pub struct StatusCounts([u32; 5]);
 
 /// Status counts for every member, including each member's belief about itself.
 ///
@@ -37,7 +36,7 @@ pub struct Opinion([u32; 5]);
 #[doc(alias = "status counts")]
 pub struct Census {
     /// Indexed by the observed node.
-    opinions: Vec<Opinion>,
+    by_member: Vec<StatusCounts>,
 }
 
 /// A running suspicion timeout.
@@ -68,7 +67,7 @@ impl Belief {
     }
 }
 
-impl Opinion {
+impl StatusCounts {
     /// Returns the number of observers that hold `belief`.
     pub fn of(&self, belief: Belief) -> u32 {
         self.0[belief as usize]
@@ -91,8 +90,7 @@ impl Opinion {
 
     /// Adds the status counts in `others` to these counts. The observers in `others` must have been counted here as
     /// `Unknown`, and are removed from that count.
-    #[doc(alias = "merge")]
-    pub fn tell(&mut self, others: &Self) {
+    pub fn merge(&mut self, others: &Self) {
         for belief in [Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left] {
             self.shift(others.of(belief), Belief::Unknown, belief);
         }
@@ -107,33 +105,33 @@ impl Opinion {
 
 impl Census {
     /// Creates the status counts of a cluster from those of each member, in node order.
-    pub fn of(opinions: Vec<Opinion>) -> Self {
-        Self { opinions }
+    pub fn of(by_member: Vec<StatusCounts>) -> Self {
+        Self { by_member }
     }
 
     /// Initializes the counts for a cluster of `nodes`. The first `present` nodes hold `belief` about each other, and
     /// all other pairs are `Unknown`.
     pub fn found(&mut self, nodes: usize, present: usize, belief: Belief) {
-        self.opinions = vec![Opinion::unknown(nodes as u32); nodes];
-        for opinion in &mut self.opinions[..present] {
-            opinion.shift(present as u32, Belief::Unknown, belief);
+        self.by_member = vec![StatusCounts::unknown(nodes as u32); nodes];
+        for status_counts in &mut self.by_member[..present] {
+            status_counts.shift(present as u32, Belief::Unknown, belief);
         }
     }
 
     /// Adds a node that knows no member, and that no member knows.
     pub fn add_node(&mut self) {
-        self.opinions.iter_mut().for_each(|opinion| opinion.0[Belief::Unknown as usize] += 1);
-        self.opinions.push(Opinion::unknown(self.opinions.len() as u32 + 1));
+        self.by_member.iter_mut().for_each(|status_counts| status_counts.0[Belief::Unknown as usize] += 1);
+        self.by_member.push(StatusCounts::unknown(self.by_member.len() as u32 + 1));
     }
 
     /// Records that one observer changed its belief about `subject` from `held` to `belief`.
     #[inline]
     pub fn change(&mut self, subject: NodeId, held: Belief, belief: Belief) {
-        self.opinions[subject.index()].shift(1, held, belief);
+        self.by_member[subject.index()].shift(1, held, belief);
     }
 
     /// Returns the status counts of each node, in node order.
-    pub fn opinions(&self) -> &[Opinion] {
-        &self.opinions
+    pub fn by_member(&self) -> &[StatusCounts] {
+        &self.by_member
     }
 }

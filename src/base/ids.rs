@@ -58,7 +58,7 @@ impl Update {
     /// Returns a letter name for this update (A to Z, then A2, B2 and so on), from its position among all writes:
     /// `earlier`, then `pending`.
     pub(crate) fn letter_among(self, earlier: &[Self], pending: &[Self]) -> Option<String> {
-        let index = earlier.iter().chain(pending).position(|written| [self, self.poisoned()].contains(written))?;
+        let index = earlier.iter().chain(pending).position(|written| [self, self.corrupted()].contains(written))?;
         let letter = char::from(b'A' + (index % 26) as u8);
         Some(if index < 26 { letter.into() } else { format!("{letter}{}", index / 26 + 1) })
     }
@@ -66,18 +66,17 @@ impl Update {
     /// Returns the update corrupted by flipping bit 30 of its version, which makes it look newer than any other.
     ///
     /// A single flipped bit in gossiped state caused the Amazon S3 outage of July 20, 2008.
-    #[doc(alias = "corrupted")]
-    pub const fn poisoned(self) -> Self {
-        Self { version: self.version ^ Self::POISON, ..self }
+    pub const fn corrupted(self) -> Self {
+        Self { version: self.version ^ Self::CORRUPT_BIT, ..self }
     }
 
     /// Returns whether the subject and version are in range for a cluster of `nodes`.
     pub fn is_plausible(self, nodes: u32) -> bool {
-        self.subject.number() <= nodes && (1..Self::POISON).contains(&self.version)
+        self.subject.number() <= nodes && (1..Self::CORRUPT_BIT).contains(&self.version)
     }
 
-    /// The version bit that [`poisoned`](Self::poisoned) flips.
-    pub const POISON: u32 = 1 << 30;
+    /// The version bit that [`corrupted`](Self::corrupted) flips.
+    pub const CORRUPT_BIT: u32 = 1 << 30;
 
     /// Returns whether this is `other`, or a newer version of the same subject.
     #[inline]

@@ -243,10 +243,10 @@ impl fmt::Display for Latency {
 /// A protocol that builds on another uses this to extend that one's settings or message kinds.
 pub const fn joined<T: Copy, const N: usize>(first: &[T], then: &[T]) -> [T; N] {
     let mut all = [first[0]; N];
-    let mut place = 0;
-    while place < N {
-        all[place] = if place < first.len() { first[place] } else { then[place - first.len()] };
-        place += 1;
+    let mut index = 0;
+    while index < N {
+        all[index] = if index < first.len() { first[index] } else { then[index - first.len()] };
+        index += 1;
     }
     all
 }

@@ -30,7 +30,7 @@ pub const ABSENT: Knob = Knob {
 /// Returns the number of nodes that are in the cluster at the start. They are the lowest-numbered ones.
 pub fn present(settings: &Settings) -> u32 {
     let absent = if settings.has(ABSENT.name) { settings.int(ABSENT.name) } else { 0 };
-    settings.founders() - absent.min(settings.founders() - 1)
+    settings.initial_nodes() - absent.min(settings.initial_nodes() - 1)
 }
 
 /// The unvalidated description of a run, with every value as text.
@@ -65,7 +65,8 @@ pub struct Setup {
 #[serde(default)]
 pub struct Branch {
     /// When the branch forks from the run, such as `8s`.
-    pub parted: String,
+    #[serde(rename = "parted")]
+    pub forked_at: String,
     /// The latest time that the branch has reached.
     pub seen: String,
     /// The branch's timed commands from the fork onward.
@@ -170,14 +171,13 @@ impl Settings {
 
     /// Returns the initial number of nodes, including absent ones but not those from `add-node`.
     #[inline]
-    #[doc(alias = "initial nodes")]
-    pub fn founders(&self) -> u32 {
+    pub fn initial_nodes(&self) -> u32 {
         self.nodes - self.added
     }
 
     /// Returns the settings for a cluster of the initial nodes plus `added` more.
     pub(crate) fn with_added(&self, added: u32) -> Self {
-        Self { nodes: self.founders() + added, added, ..self.clone() }
+        Self { nodes: self.initial_nodes() + added, added, ..self.clone() }
     }
 
     /// Parses `text` as the new value of setting `name`. On error, nothing changes.

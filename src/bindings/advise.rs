@@ -4,7 +4,7 @@ use super::replies::Understood;
 use super::{refusal, to_js};
 use crate::advise::products::PRODUCTS;
 use crate::advise::reading::Reading;
-use crate::advise::{Config, Event, File, PLACES, Question, STUDY_METRICS, Search, Study};
+use crate::advise::{Config, Event, File, NETWORK_PROFILES, Question, STUDY_METRICS, Search, Study};
 use crate::knob::{Problem, parse_duration};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
@@ -48,7 +48,7 @@ pub fn advise(asked: JsValue, found: JsValue) -> Result<JsValue, JsValue> {
     let config = Config::read(&files, product).map_err(|refused| to_js(&refused))?;
     config.check_size(asked.nodes).map_err(|problem| refusal(&problem))?;
     let reading = &config.reading;
-    let place = PLACES.iter().find(|place| place.name == asked.place);
+    let place = NETWORK_PROFILES.iter().find(|place| place.name == asked.place);
     let question = Question {
         reading,
         members: asked.nodes,
@@ -57,7 +57,7 @@ pub fn advise(asked: JsValue, found: JsValue) -> Result<JsValue, JsValue> {
     };
     let mut study = Study::new(&config, &question, Search::usual_crashes(asked.nodes));
     for (variant, Rows { crash, trial, calm, pause }) in found.iter().enumerate() {
-        for (event, rows) in [(Event::Crash, crash), (Event::Trial, trial), (Event::Calm, calm), (Event::Pause, pause)]
+        for (event, rows) in [(Event::Crash, crash), (Event::Trial, trial), (Event::Idle, calm), (Event::Pause, pause)]
         {
             rows.iter().for_each(|row| study.record(event, variant, row));
         }
@@ -98,6 +98,6 @@ pub fn advisable() -> JsValue {
         places: Vec<&'static str>,
     }
     let products = PRODUCTS.iter().map(|product| Named { name: product.name, label: product.label }).collect();
-    let places = PLACES.iter().map(|place| place.name).collect();
+    let places = NETWORK_PROFILES.iter().map(|place| place.name).collect();
     to_js(&Choices { products, places })
 }

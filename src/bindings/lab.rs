@@ -3,7 +3,6 @@
 use super::replies::Cell;
 use super::{from_js, problems, refusal, registry, to_js};
 use crate::knob::Problem;
-use crate::lab;
 use crate::lab::grid::{self, Axis};
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
@@ -13,7 +12,7 @@ use crate::protocol::NodeId;
 use crate::registry::default_write::default_end;
 use crate::registry::forecast;
 use crate::settings::Setup;
-use crate::sim::query::Until;
+use crate::sim::query::{Ending, Until};
 use crate::topology::edge_list;
 use js_sys::Float64Array;
 use serde::Deserialize;
@@ -99,7 +98,7 @@ fn trial_rows(mut setup: Setup, until: &str, first: u32, count: u32, is_ranked: 
             Some(ranking) => ranking.rank(seed, &outcome.values),
             None => outcome.values.map(|value| value.unwrap_or(f64::NAN)),
         });
-        rows.push(f64::from(u8::from(outcome.ending == lab::Ending::Cap)));
+        rows.push(f64::from(u8::from(outcome.ending == Ending::Cap)));
     };
     let mut seeds = (0..count).map(|seed| first.wrapping_add(seed));
     registry().trials(&setup, plan, &mut seeds, &mut report).map_err(|error| to_js(&error.problems))?;

@@ -28,7 +28,7 @@ impl Phone {
 
     /// Handles a line from the relay, and fires the timers that are due. Pass an empty line to only fire timers.
     pub fn hear(&mut self, line: &str, wall_us: f64, steady_us: f64) {
-        self.node.hear(times(wall_us, steady_us), line);
+        self.node.receive(times(wall_us, steady_us), line);
     }
 
     /// Takes the lines that the node has produced for the relay since the last call.

@@ -10,7 +10,7 @@ use super::sweep_measures::MeasureArgs;
 use super::what_if::{self, WhatIf};
 use super::world::World;
 use super::{hints, shorthand, wildcards};
-use crate::advise::PLACES;
+use crate::advise::NETWORK_PROFILES;
 use crate::advise::products::PRODUCTS;
 use crate::knob::parse_duration;
 use crate::lab::{Digest, Plan};
@@ -158,7 +158,7 @@ pub struct Advise {
     #[arg(short, long, value_name = "N", value_parser = parse_advised_nodes)]
     pub nodes: Option<u32>,
     /// Node placement: one rack, three zones of a region, or two continents
-    #[arg(long = "where", value_name = "PLACE", default_value = "rack", value_parser = PossibleValuesParser::new(PLACES.iter().map(|place| place.name)))]
+    #[arg(long = "where", value_name = "PLACE", default_value = "rack", value_parser = PossibleValuesParser::new(NETWORK_PROFILES.iter().map(|place| place.name)))]
     pub place: String,
     /// Longest pause of a healthy node, such as for garbage collection
     #[arg(long, value_name = "TIME", default_value = "1s", value_parser = parse_cap)]

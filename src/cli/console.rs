@@ -9,7 +9,7 @@ use crate::lab;
 use crate::lab::Plan;
 use crate::lab::grid::Cell;
 use crate::lab::metrics::Scale;
-use crate::observe::{Observer, Occasion};
+use crate::observe::{NodeEvent, Observer};
 use crate::protocol::NodeId;
 use crate::protocols::program::Program;
 use crate::registry::{self, Problems, Registry};
@@ -55,11 +55,11 @@ impl<const ECHO: bool> Observer for Console<ECHO> {
         Self::default()
     }
 
-    fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
+    fn on_node_event(&mut self, at: Instant, node: NodeId, node_event: NodeEvent) {
         let seconds = at.seconds();
-        match occasion {
-            Occasion::Said(line) if ECHO => diagnostic(format_args!("[{seconds:.3} s] node {node}: {line}")),
-            Occasion::Failed(message) => {
+        match node_event {
+            NodeEvent::Replied(line) if ECHO => diagnostic(format_args!("[{seconds:.3} s] node {node}: {line}")),
+            NodeEvent::Failed(message) => {
                 self.crashed.insert(node);
                 let first = || ProgramError { message: message.to_string(), node, seconds, crashed_nodes: 0 };
                 self.error.get_or_insert_with(first).crashed_nodes = self.crashed.len();

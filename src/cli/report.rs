@@ -30,8 +30,8 @@ pub fn marked(metric: &str, cannot_finish: bool) -> String {
 }
 
 /// Returns why no time limit would let a run finish, if that is so.
-pub fn impasse(conclusion: &Conclusion) -> Option<&'static str> {
-    let reason = if conclusion.is_hopeless { Some(HOPELESS) } else { conclusion.is_endless.then_some(ENDLESS) };
+pub fn stuck_reason(conclusion: &Conclusion) -> Option<&'static str> {
+    let reason = if conclusion.is_stuck { Some(HOPELESS) } else { conclusion.is_endless.then_some(ENDLESS) };
     reason.filter(|_| conclusion.outcome.ending == Ending::Cap)
 }
 
@@ -41,7 +41,7 @@ pub fn why_ended(conclusion: &Conclusion) -> &'static str {
         return "every live node had every update meant for it, with one exception: a deleted value was back, \
                 because its tombstones had expired";
     }
-    impasse(conclusion).unwrap_or(ending_of(&conclusion.outcome))
+    stuck_reason(conclusion).unwrap_or(ending_of(&conclusion.outcome))
 }
 
 /// Returns whether a deleted value had returned by the run's end, and had not merely survived on a cut-off node.
@@ -136,7 +136,7 @@ pub fn checked_reason(registry: &Registry, setup: &Setup, until: Option<Until>, 
 /// Rewords `reason`, the text for why a run ended, to mention only injected updates if the setup has a `put` or `take`.
 /// No end condition waits for those writes to a store.
 pub fn scoped_to_injects(setup: &Setup, reason: &'static str) -> &'static str {
-    let is_write = |timed: Timed| matches!(timed.command, Command::Own(own) if own.deed == "put" || own.deed == "take");
+    let is_write = |timed: Timed| matches!(timed.command, Command::Custom(custom) if custom.deed == "put" || custom.deed == "take");
     match reason {
         _ if !setup.commands.iter().flat_map(|text| Timed::parse(text)).any(is_write) => reason,
         NO_UPDATE => "the last command had been given",

@@ -6,7 +6,7 @@ use super::console::{self, ProgramError};
 use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{
-    ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, impasse, marked, why_ended,
+    ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, marked, stuck_reason, why_ended,
 };
 use super::time_series::TimeSeries;
 use super::{Failure, table};
@@ -36,7 +36,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
             counted(conclusion.failed_additions, "node")
         ));
     }
-    let cannot_finish = impasse(&conclusion).is_some();
+    let cannot_finish = stuck_reason(&conclusion).is_some();
     let ending = checked_reason(registry, &setup, plan.until, why_ended(&conclusion));
     let Conclusion { outcome, questions, story, limits, estimates, at, replies, .. } = conclusion;
     let answers = Answers::new(if error.is_none() { questions } else { Vec::new() });

@@ -196,7 +196,7 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
 /// Formats the arguments of a protocol-specific command in parentheses, such as " (key party)". Leaves out the item
 /// that the action's `value` names.
 fn arguments(done: &StoryAction) -> String {
-    let Some(Command::Own { words, .. }) = done.decoded.as_deref() else { return String::new() };
+    let Some(Command::Custom { words, .. }) = done.decoded.as_deref() else { return String::new() };
     let others = words.chunks(2).filter(|pair| pair[0] != "item" || done.value.is_none());
     let text = Vec::from_iter(others.flatten().map(String::as_str)).join(" ");
     if text.is_empty() { text } else { format!(" ({text})") }
@@ -213,7 +213,7 @@ fn describe_command(command: &Command, done: &StoryAction, is_refused: bool) -> 
         false => format!("between {nodes} and {peers}"),
     };
     match command {
-        Command::Own { name, .. } => {
+        Command::Custom { name, .. } => {
             let place = if done.peers.count > 0 { format!(" at {peers}") } else { String::new() };
             format!("Ordered “{}”{} for {nodes}{place}", done.label.as_ref().unwrap_or(name), arguments(done))
         }

@@ -15,7 +15,8 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BranchView {
     /// The time at which the branch forks from the current one, in microseconds.
-    pub parted: f64,
+    #[serde(rename = "parted")]
+    pub forked_at: f64,
     /// The furthest time that was reached on the branch, in microseconds.
     pub seen: f64,
     /// The branch's commands from the fork onward.
@@ -25,13 +26,13 @@ pub struct BranchView {
 /// Converts a branch to the form that the page shows.
 pub fn view(branch: &Branch) -> BranchView {
     let commands = branch.own_commands().map(Timed::to_string).collect();
-    BranchView { parted: branch.parted.micros() as f64, seen: branch.seen.micros() as f64, commands }
+    BranchView { forked_at: branch.forked_at.micros() as f64, seen: branch.seen.micros() as f64, commands }
 }
 
 /// Converts a branch to the form that a scenario file stores.
 pub fn write(branch: &Branch) -> settings::Branch {
     let commands = branch.own_commands().map(Timed::to_string).collect();
-    settings::Branch { parted: branch.parted.to_string(), seen: branch.seen.to_string(), commands }
+    settings::Branch { forked_at: branch.forked_at.to_string(), seen: branch.seen.to_string(), commands }
 }
 
 /// Returns those of a run's `commands` that are also in the scenario's `planned` list, which must be sorted. An action
@@ -49,10 +50,11 @@ pub fn read<P: Protocol>(
 ) -> Result<Vec<Branch>, Problem> {
     let mut branches = Vec::new();
     for branch in written {
-        let (parted, seen) = (Instant::ZERO + branch_time(&branch.parted)?, Instant::ZERO + branch_time(&branch.seen)?);
-        let shared = commands[..commands.partition_point(|timed| timed.at < parted)].to_vec();
+        let (forked_at, seen) =
+            (Instant::ZERO + branch_time(&branch.forked_at)?, Instant::ZERO + branch_time(&branch.seen)?);
+        let shared = commands[..commands.partition_point(|timed| timed.at < forked_at)].to_vec();
         let commands = read_commands(run, shared, &branch.commands)?;
-        branches.push(Branch { commands, parted, seen: seen.max(parted) });
+        branches.push(Branch { commands, forked_at, seen: seen.max(forked_at) });
     }
     Ok(branches)
 }

@@ -179,8 +179,8 @@ impl Frame {
         }
         if let Some(census) = simulation.census() {
             frame.add_beliefs(&census, &|node| simulation.belief(node, node));
-            if census.opinions().len() <= MAX_NODES_FOR_EARLIEST_COUNTDOWN {
-                let nodes = (0..census.opinions().len()).map(NodeId::at);
+            if census.by_member().len() <= MAX_NODES_FOR_EARLIEST_COUNTDOWN {
+                let nodes = (0..census.by_member().len()).map(NodeId::at);
                 let of = |node| simulation.countdowns(node).into_iter().map(move |countdown| (countdown, node));
                 frame.add_countdowns(nodes.flat_map(of).collect());
             }
@@ -193,7 +193,7 @@ impl Frame {
 
     fn add_nodes<P: Protocol>(&mut self, simulation: &Simulation<P, Recorder>) {
         let nodes = simulation.settings().nodes as usize;
-        let story = simulation.observer().watched_story();
+        let story = simulation.observer().watched_spread();
         let interval = simulation.interval();
         for index in 0..nodes {
             let node = NodeId::at(index);
@@ -215,9 +215,9 @@ impl Frame {
             if simulation.is_frozen(node) {
                 state |= bits::FROZEN;
             }
-            // `life` counts how often the node has stopped, so a node that is down and has never stopped has never
+            // `process_epoch` counts how often the node has stopped, so a node that is down and has never stopped has never
             // started.
-            if !simulation.is_up(node) && simulation.life(node) == 0 {
+            if !simulation.is_up(node) && simulation.process_epoch(node) == 0 {
                 state |= bits::ABSENT;
             }
             if simulation.observer().has_left(node) {
@@ -260,8 +260,8 @@ impl Frame {
 
     /// Adds how many nodes assign each membership status to each node, excluding the node's `own` view of itself.
     fn add_beliefs(&mut self, census: &Census, own: &dyn Fn(NodeId) -> Belief) {
-        for (index, opinion) in census.opinions().iter().enumerate() {
-            let others = opinion.without(own(NodeId::at(index)));
+        for (index, status_counts) in census.by_member().iter().enumerate() {
+            let others = status_counts.without(own(NodeId::at(index)));
             let count = |belief| others.of(belief).min(u32::from(u16::MAX)) as u16;
             self.alive.push(count(Belief::Alive));
             self.suspect.push(count(Belief::Suspect));

@@ -61,9 +61,11 @@ pub struct CaseView {
     /// Whether the accused node was running at the time of the first accusation.
     pub falsely: bool,
     /// The first node whose own failure detector declared the accused node dead, or 0 if none has.
-    pub condemned_by: NodeId,
+    #[serde(rename = "condemned_by")]
+    pub declared_dead_by: NodeId,
     /// When the accused node was first declared dead.
-    pub condemned_at: Option<f64>,
+    #[serde(rename = "condemned_at")]
+    pub declared_dead_at: Option<f64>,
     /// When a node first marked the accused node alive again.
     pub closed: Option<f64>,
 }
@@ -121,7 +123,11 @@ pub struct Others<'a> {
 /// Returns the first few of a node's timers in order of time, in the format of [`MindView::timers`].
 pub fn timers(mut timers: Vec<(Instant, Alarm<'_>)>) -> Vec<(String, f64, bool)> {
     timers.sort_by_key(|(at, _)| *at);
-    timers.into_iter().take(MAX_LISTED).map(|(at, alarm)| (alarm.says.into_owned(), micros(at), alarm.awaits)).collect()
+    timers
+        .into_iter()
+        .take(MAX_LISTED)
+        .map(|(at, alarm)| (alarm.label.into_owned(), micros(at), alarm.awaits))
+        .collect()
 }
 
 /// Summarizes the view that `node` has of the other nodes, and their view of it.
@@ -145,9 +151,9 @@ pub fn beliefs(
             }
         }
     }
-    let opinion = census.opinions()[node.index()].without((others.belief)(node, node));
+    let status_counts = census.by_member()[node.index()].without((others.belief)(node, node));
     let all = [Belief::Unknown, Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left];
-    let mut of_it = all.map(|belief| opinion.of(belief));
+    let mut of_it = all.map(|belief| status_counts.of(belief));
     // The census counts nodes that are down as `Unknown`, so recompute that count from the nodes that are up.
     of_it[0] = (others.up - u32::from((others.is_up)(node))).saturating_sub(of_it[1..].iter().sum());
     BeliefsView {
@@ -211,8 +217,8 @@ fn case_view(node: NodeId, case: &Case) -> CaseView {
         at: micros(case.at),
         verdict: case.verdict,
         falsely: case.falsely,
-        condemned_by: case.condemned.map_or(NodeId::NOBODY, |(by, _)| by),
-        condemned_at: case.condemned.map(|(_, at)| micros(at)),
+        declared_dead_by: case.declared_dead.map_or(NodeId::NOBODY, |(by, _)| by),
+        declared_dead_at: case.declared_dead.map(|(_, at)| micros(at)),
         closed: case.closed.map(micros),
     }
 }

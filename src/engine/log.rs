@@ -1,8 +1,8 @@
 //! Formats the recorder's log as English text.
 
 use crate::observe::recorder::{Event, Line, Recorder};
-use crate::observe::{Fate, Occasion};
-use crate::protocol::{Belief, Effectiveness, Means, MessageKind, NodeId, Protocol, Range, Update};
+use crate::observe::{Fate, NodeEvent};
+use crate::protocol::{Belief, DeliveryResult, Means, MessageKind, NodeId, Protocol, Range, Update};
 use crate::sim::Simulation;
 use serde::Serialize;
 
@@ -51,13 +51,12 @@ fn describe_status_change(crashed: &str, node: NodeId, subject: NodeId, belief: 
 }
 
 /// Formats the log line at `index` as English text.
-#[doc(alias = "format")]
-pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line) -> LogLine {
+pub fn format_line<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line) -> LogLine {
     let protocol = run.protocol();
     let places = protocol.ring().map_or("places", |ring| ring.label);
-    let is_takeover = matches!(line.event, Event::Befell(Occasion::TookOver { .. }));
+    let is_takeover = matches!(line.event, Event::Node(NodeEvent::TookOver { .. }));
     let elects = is_takeover && protocol.reporter().leadership(run.node(line.node)).is_some();
-    let terms = Terms {
+    let terms = LogContext {
         crashed: P::INFO.crashed,
         places,
         elects,
@@ -69,7 +68,7 @@ pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line)
 }
 
 /// The protocol-specific names and facts needed to format a log line.
-struct Terms<'a> {
+struct LogContext<'a> {
     crashed: &'a str,
     places: &'a str,
     /// Whether the node at which the event happened takes part in electing a leader.
@@ -96,13 +95,13 @@ fn describe_update(node: NodeId, peer: NodeId, update: &str, means: Means) -> (&
     }
 }
 
-fn describe_fate(fate: Fate, effect: Effectiveness) -> (&'static str, &'static str) {
-    match (fate, effect.has(Effectiveness::USEFUL), effect.has(Effectiveness::REDUNDANT)) {
+fn describe_fate(fate: Fate, effect: DeliveryResult) -> (&'static str, &'static str) {
+    match (fate, effect.has(DeliveryResult::USEFUL), effect.has(DeliveryResult::REDUNDANT)) {
         (Fate::Arrives, true, _) => ("useful", "delivered a new update"),
         (Fate::Arrives, _, true) => ("redundant", "was redundant"),
         (Fate::Arrives, ..) => ("message", "arrived"),
-        (Fate::Cut, ..) if effect.has(Effectiveness::WAITS) => ("refused", "is waiting (partition)"),
-        (Fate::Lost, ..) if effect.has(Effectiveness::CLOSED) => ("lost", "was lost (connection closed)"),
+        (Fate::Cut, ..) if effect.has(DeliveryResult::WAITS) => ("refused", "is waiting (partition)"),
+        (Fate::Lost, ..) if effect.has(DeliveryResult::CLOSED) => ("lost", "was lost (connection closed)"),
         (Fate::Lost, ..) => ("lost", "was lost"),
         (Fate::Down, ..) => ("refused", "was not delivered (node down)"),
         (Fate::Cut, ..) => ("refused", "was not delivered (partition)"),
@@ -118,45 +117,45 @@ fn describe_removal(node: NodeId, peer: NodeId, deleted: &str, means: Means) -> 
 }
 
 fn describe(
-    Terms { crashed, places, elects, messages, name, deleted_by }: Terms<'_>,
+    LogContext { crashed, places, elects, messages, name, deleted_by }: LogContext<'_>,
     index: u64,
     line: &Line,
 ) -> LogLine {
     let Line { at, node, peer, event } = line;
     let (kind, text) = match event {
         Event::Command(command) => describe_command(*node, *peer, command),
-        Event::Befell(Occasion::Killed) => ("down", format!("Node {node} went down")),
-        Event::Befell(Occasion::Failed(why)) => ("down", format!("Node {node} crashed with an error: {why}")),
-        Event::Befell(Occasion::Left) => ("down", format!("Node {node} left the cluster")),
-        Event::Befell(Occasion::Joined(seed)) => {
+        Event::Node(NodeEvent::Killed) => ("down", format!("Node {node} went down")),
+        Event::Node(NodeEvent::Failed(why)) => ("down", format!("Node {node} crashed with an error: {why}")),
+        Event::Node(NodeEvent::Left) => ("down", format!("Node {node} left the cluster")),
+        Event::Node(NodeEvent::Joined(seed)) => {
             ("up", format!("Node {node} started and is joining through node {seed}"))
         }
-        Event::Befell(Occasion::Restarted) => ("up", format!("Node {node} restarted with its saved state")),
-        Event::Befell(Occasion::Wiped) => ("up", format!("Node {node} restarted with an empty disk")),
-        Event::Befell(Occasion::Forgot(update)) => {
+        Event::Node(NodeEvent::Restarted) => ("up", format!("Node {node} restarted with its saved state")),
+        Event::Node(NodeEvent::Wiped) => ("up", format!("Node {node} restarted with an empty disk")),
+        Event::Node(NodeEvent::Forgot(update)) => {
             let deleted = deleted_by(*update).unwrap_or_else(|| name(*update));
             ("forgot", format!("Node {node} purged the tombstone for {deleted}"))
         }
-        Event::Befell(Occasion::Said(reason)) if *node == NodeId::NOBODY => ("waiting", reason.to_string()),
-        Event::Befell(Occasion::Said(answer)) => ("said", format!("Node {node} replies: {answer}")),
-        Event::Befell(Occasion::Serves(true)) => ("serves", format!("Node {node} accepts client requests again")),
-        Event::Befell(Occasion::Serves(false)) => ("serves", format!("Node {node} rejects client requests")),
-        Event::Befell(Occasion::TookOver { votes, of, .. }) if elects => {
+        Event::Node(NodeEvent::Replied(reason)) if *node == NodeId::NOBODY => ("waiting", reason.to_string()),
+        Event::Node(NodeEvent::Replied(answer)) => ("said", format!("Node {node} replies: {answer}")),
+        Event::Node(NodeEvent::Serves(true)) => ("serves", format!("Node {node} accepts client requests again")),
+        Event::Node(NodeEvent::Serves(false)) => ("serves", format!("Node {node} rejects client requests")),
+        Event::Node(NodeEvent::TookOver { votes, of, .. }) if elects => {
             ("takeover", format!("Node {node} is elected leader with {votes} of {of} votes"))
         }
-        Event::Befell(Occasion::TookOver { from, votes: 0, .. }) => {
+        Event::Node(NodeEvent::TookOver { from, votes: 0, .. }) => {
             ("takeover", format!("Node {node} takes over from node {from} without a vote"))
         }
-        Event::Befell(Occasion::TookOver { from, votes, of, range: Some(Range { first, last }) }) => {
+        Event::Node(NodeEvent::TookOver { from, votes, of, range: Some(Range { first, last }) }) => {
             let told =
                 format!("Node {node} takes over {places} {first}–{last} from node {from} with {votes} of {of} votes");
             ("takeover", told)
         }
-        Event::Befell(Occasion::TookOver { from, votes, of, range: None }) => {
+        Event::Node(NodeEvent::TookOver { from, votes, of, range: None }) => {
             ("takeover", format!("Node {node} takes over from node {from} with {votes} of {of} votes"))
         }
-        Event::Befell(Occasion::Asked(place)) => {
-            ("asked", format!("A client asks node {node} for a key that hashes to {place}"))
+        Event::Node(NodeEvent::Asked(position)) => {
+            ("asked", format!("A client asks node {node} for a key that hashes to {position}"))
         }
         Event::Accused(belief) => (
             "accused",
@@ -177,8 +176,8 @@ fn describe(
         }
     };
     let (peer, range, votes) = match event {
-        Event::Befell(Occasion::TookOver { from, votes, of, range }) => (from, *range, Some([*votes, *of])),
-        Event::Befell(Occasion::Asked(place)) => (peer, Some(Range { first: *place, last: *place }), None),
+        Event::Node(NodeEvent::TookOver { from, votes, of, range }) => (from, *range, Some([*votes, *of])),
+        Event::Node(NodeEvent::Asked(position)) => (peer, Some(Range { first: *position, last: *position }), None),
         _ => (peer, None, None),
     };
     let range = range.map(|Range { first, last }| [first as f64, last as f64]);

@@ -145,7 +145,8 @@ pub struct NodeView {
     /// Whether the node's process is running.
     pub up: bool,
     /// The number of times that the node's process has stopped.
-    pub life: u16,
+    #[serde(rename = "life")]
+    pub process_epoch: u16,
     /// The node's zone, counted from 1.
     pub zone: u32,
     /// The latest version that the node has from each writer.
@@ -199,7 +200,7 @@ impl<P: Protocol> Run<P> {
     /// Reapplies the choice of watched update after the run has moved. Each checkpoint has its own copy of the
     /// observer, and the chosen update may exist at the new time but not the old, or vice versa.
     fn reapply_watch(&mut self) {
-        let chosen = self.watched.checked_sub(1).and_then(|place| self.present().tally().order().get(place).copied());
+        let chosen = self.watched.checked_sub(1).and_then(|index| self.present().tally().order().get(index).copied());
         self.history.present_mut().observer_mut().watch(chosen);
     }
 
@@ -313,7 +314,7 @@ impl<P: Protocol> Engine for Run<P> {
     fn status(&self) -> Status {
         let run = self.present();
         let tally = run.tally();
-        let watched = run.observer().watched_story().map(|story| story.update).unwrap_or_default();
+        let watched = run.observer().watched_spread().map(|story| story.update).unwrap_or_default();
         let settings = run.settings();
         Status {
             now: run.now().micros() as f64,
@@ -374,12 +375,12 @@ impl<P: Protocol> Engine for Run<P> {
         let run = self.present();
         exists(node, run.settings().nodes)?;
         let view = injected_text::view(run, node);
-        let story = run.observer().watched_story();
+        let story = run.observer().watched_spread();
         let heard = story.map(|story| story.heard[node.index()]).filter(|at| *at != Instant::NEVER);
         Ok(NodeView {
             node,
             up: run.is_up(node),
-            life: run.life(node),
+            process_epoch: run.process_epoch(node),
             zone: run.zone(node),
             known: view.known,
             truth: newest(run.tally()),
@@ -415,7 +416,7 @@ impl<P: Protocol> Engine for Run<P> {
 
     fn message(&self, name: &Name) -> Option<MessageView> {
         let run = self.present();
-        message::look(run.observer(), self.now(), name, &|number, line| log::tell(run, number, line))
+        message::look(run.observer(), self.now(), name, &|number, line| log::format_line(run, number, line))
     }
 
     fn beliefs(&self, observers: &[u32], subjects: &[u32]) -> Vec<u8> {
@@ -444,7 +445,7 @@ impl<P: Protocol> Engine for Run<P> {
     fn log(&self, from: u64, limit: usize) -> Vec<LogLine> {
         let run = self.present();
         let (first, lines) = run.observer().log(from);
-        let told = |(offset, line)| log::tell(run, first + offset as u64, line);
+        let told = |(offset, line)| log::format_line(run, first + offset as u64, line);
         lines.take(limit).enumerate().map(told).collect()
     }
 

@@ -1,9 +1,9 @@
 //! Computes a run's metrics and the cluster's reaction to its actions in a single simulation, for the command line.
 
 use super::check;
-use super::model::poll::{Outlook, Poll};
+use super::model::evaluation::{Convergence, Evaluation};
+use super::model::goal::Goal;
 use super::model::sides::Sides;
-use super::model::topic::Topic;
 use super::output::{ActionQuestion, QuestionAction, QuestionState, Waiting};
 use super::story::Story;
 use super::timeline::Timeline;
@@ -12,7 +12,7 @@ use crate::knob::Problem;
 use crate::lab;
 use crate::lab::metrics::Scale;
 use crate::lab::{Outcome, Plan};
-use crate::observe::{Bare, Observer, Tally};
+use crate::observe::{NoopObserver, Observer, Tally};
 use crate::protocol::{Limits, NodeId, Protocol, Update};
 use crate::settings::{MAX_NODES_ON_PAGE, Settings};
 use crate::sim::Simulation;
@@ -27,7 +27,7 @@ pub(crate) struct Conclusion {
     /// The metrics and the digest, at the plan's end.
     pub outcome: Outcome,
     /// Whether the plan's end condition cannot be met without another command.
-    pub is_hopeless: bool,
+    pub is_stuck: bool,
     /// Whether the plan waits for all nodes to stop spreading, and one of them never will.
     pub is_endless: bool,
     /// Whether a live node had a deleted value at the plan's end, after its tombstones had expired.
@@ -61,14 +61,14 @@ impl Conclusion {
         horizon: Instant,
     ) -> Result<Self, Problem> {
         let plan = plan.of::<P>(&settings, &commands);
-        if let Some((outcome, tally)) = lab::sprint::<P>(&settings, &commands, plan) {
+        if let Some((outcome, tally)) = lab::fast_path::<P>(&settings, &commands, plan) {
             // The fast path has no per-node state, which is needed to explain why an update did not reach every node.
             let is_asked = settings.nodes <= MAX_NODES_ON_PAGE;
             if !is_asked || tally.all_know() || tally.useful > 0 && settings.shape == crate::topology::Shape::Mesh {
                 let questions = Vec::from_iter(is_asked.then(|| plain_spread(&tally, &commands[0])));
                 return Ok(Self {
                     outcome,
-                    is_hopeless: false,
+                    is_stuck: false,
                     is_endless: false,
                     has_revived_value: false,
                     failed_additions: 0,
@@ -82,7 +82,7 @@ impl Conclusion {
                 });
             }
         }
-        let mut run = Simulation::<P, Bare>::new(settings, commands)?;
+        let mut run = Simulation::<P, NoopObserver>::new(settings, commands)?;
         Ok(Self::of_run(&mut run, plan, horizon).with_story(&mut run, horizon))
     }
 
@@ -97,7 +97,7 @@ impl Conclusion {
             run.log_replies();
         }
         let outcome = lab::finish(run, plan, scale);
-        let is_hopeless = is_asked && is_hopeless(&*run, plan.until);
+        let is_stuck = is_asked && is_stuck(&*run, plan.until);
         let awaits_silence = outcome.ending == Ending::Cap && matches!(plan.until, None | Some(Until::Quiet));
         let spreads = |node| run.protocol().spreading(run.node(node)) > 0;
         let is_endless = is_asked && awaits_silence && has_endless_spreader(&*run, &spreads);
@@ -105,7 +105,7 @@ impl Conclusion {
         let questions = if is_asked { follow(run, horizon) } else { Vec::new() };
         Self {
             outcome,
-            is_hopeless,
+            is_stuck,
             is_endless,
             has_revived_value,
             failed_additions: failed_additions(&*run),
@@ -128,8 +128,8 @@ impl Conclusion {
 }
 
 fn failed_additions(world: &dyn World) -> usize {
-    let attempts = world.commands()[..world.acted()].iter().filter(|timed| is_add_node(&timed.command)).count();
-    attempts.saturating_sub((world.settings().nodes - world.settings().founders()) as usize)
+    let attempts = world.commands()[..world.executed()].iter().filter(|timed| is_add_node(&timed.command)).count();
+    attempts.saturating_sub((world.settings().nodes - world.settings().initial_nodes()) as usize)
 }
 
 /// Continues the run until the cluster has converged after the latest action, or cannot, and no client is waiting.
@@ -139,7 +139,7 @@ fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
         |world: &dyn World| Timeline::of(world).shown().first().is_some_and(|(_, latest)| latest.is_answered(world));
     loop {
         let questions = Timeline::of(world).report(world).questions;
-        let is_due = world.now() < horizon && world.acted() == world.commands().len();
+        let is_due = world.now() < horizon && world.executed() == world.commands().len();
         let next = match world.nodes().any(|node| {
             world.is_running(node) && world.catalog(node).is_some_and(|catalog| catalog.has_pending_query())
         }) {
@@ -148,7 +148,7 @@ fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
         };
         let Some(next) = next.filter(|_| is_due) else { return questions };
         let (next, was_answered) = (next.min(horizon), is_answered(world));
-        while is_answered(world) == was_answered && world.happen(next) {}
+        while is_answered(world) == was_answered && world.run_next(next) {}
         world.advance(if is_answered(world) == was_answered { next } else { world.now() }, u64::MAX);
     }
 }
@@ -157,7 +157,7 @@ fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
 fn follow_story(world: &mut dyn World, horizon: Instant) -> Story {
     loop {
         let story = Timeline::of(world).story(world);
-        let is_due = world.now() < horizon && world.acted() == world.commands().len();
+        let is_due = world.now() < horizon && world.executed() == world.commands().len();
         let Some(deadline) = story.open_until.filter(|_| is_due) else { return story };
         let next = world.now() + world.interval();
         world.advance(next.min(horizon).min(instant(deadline)), u64::MAX);
@@ -176,20 +176,20 @@ fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
 }
 
 /// Returns whether the end condition `until`, or the default one, cannot be met without another command.
-fn is_hopeless(world: &dyn World, until: Option<Until>) -> bool {
-    let mut topics = Vec::new();
+fn is_stuck(world: &dyn World, until: Option<Until>) -> bool {
+    let mut goals = Vec::new();
     if matches!(until, None | Some(Until::All)) {
         let is_awaited = |update: &&Update| predicates::is_incomplete(world, **update) || world.is_removal(**update);
         let updates = world.tally().order().iter().filter(is_awaited);
-        topics.extend(updates.map(|update| Topic::Updates(vec![*update])));
+        goals.extend(updates.map(|update| Goal::Updates(vec![*update])));
     }
     if matches!(until, None | Some(Until::Detected)) && world.census().is_some() {
         let crashes = world.tally().detection.crashes().iter().filter(|crash| crash.lasts && crash.all.is_none());
-        topics.extend(crashes.map(|crash| Topic::Dead(vec![crash.node])));
+        goals.extend(crashes.map(|crash| Goal::Dead(vec![crash.node])));
     }
     let sides = Sides::of(world);
-    world.acted() == world.commands().len()
-        && topics.iter().any(|topic| check::poll(topic, world, &sides).outlook.state() == QuestionState::Stuck)
+    world.executed() == world.commands().len()
+        && goals.iter().any(|goal| check::evaluate(goal, world, &sides).convergence.state() == QuestionState::Stuck)
 }
 
 /// Returns whether some node will spread a rumor forever, because its stop rule counts messages that will never come.
@@ -209,24 +209,24 @@ fn has_endless_spreader(world: &dyn World, spreads: &dyn Fn(NodeId) -> bool) -> 
     let reaches =
         |from, to| (topology.has_link(from, to) || topology.has_link(to, from)) && sides.is_open(world, from, to);
     let may_hear = |node| senders.iter().any(|from| reaches(*from, node)) || world.is_arriving(&|_, to| to == node);
-    world.acted() == world.commands().len() && running().any(|node| spreads(node) && !may_hear(node))
+    world.executed() == world.commands().len() && running().any(|node| spreads(node) && !may_hear(node))
 }
 
 /// Builds the progress report for a fast-path run (one update, no faults, no stop rule). It counts the informed nodes,
 /// but does not list them.
 fn plain_spread(tally: &Tally, command: &Timed) -> ActionQuestion {
     let entry = &tally.updates()[0];
-    let poll = Poll {
+    let evaluation = Evaluation {
         yes: entry.knowing,
         total: tally.up,
         value: entry.update.letter_among(tally.order(), &[]),
-        outlook: if tally.all_know() { Outlook::Answered } else { Outlook::Waiting(Waiting::Gossip) },
-        ..Poll::empty()
+        convergence: if tally.all_know() { Convergence::Answered } else { Convergence::Waiting(Waiting::Gossip) },
+        ..Evaluation::empty()
     };
     ActionQuestion {
         action: QuestionAction::Inject,
         command: command.text().into(),
         end: tally.all_know().then(|| micros(entry.complete)),
-        ..poll.into_report(&Sides::default())
+        ..evaluation.into_report(&Sides::default())
     }
 }

@@ -10,7 +10,7 @@
 //! - A *side* is a group of nodes that a partition separates from the rest. Without a partition, all nodes are on one
 //!   side.
 //!
-//! `raise` chooses a command's `Topic`, the condition to check, and checks it once at every node (a *poll*). From then
+//! `raise` chooses a command's `Goal`, the condition to check, and checks it once at every node (an *evaluation*). From then
 //! on, the `timeline` is notified after each handler, a `tracker` checks only that handler's node, and any change goes
 //! into the `record`. The `story` lists every action with its question's result.
 //!
@@ -26,8 +26,8 @@
 //! | `story` | One line per action, with its result |
 //! | `track` | Follows each question, and each outage, over time |
 //! | `action` | Decides which question a command raises |
-//! | `check` | Checks whether a topic's condition holds now, and if not, why |
-//! | `model` | The shared terms: topic, poll and sides |
+//! | `check` | Checks whether a goal's condition holds now, and if not, why |
+//! | `model` | The shared terms: goal, evaluation and sides |
 //! | `output` | The types that become JSON, which never read a run |
 //! | `causes`, `estimates`, `timers` | Readings that need no question: a belief's causes, averages, and running timers |
 

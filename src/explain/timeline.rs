@@ -4,14 +4,14 @@
 //! run.
 
 use super::action::raise::{self, Before, Effect};
-use super::action::raised::{Raised, ends, raised};
+use super::action::spec::{QuestionSpec, ends, spec};
 use super::check::{self, access, failover, ring, rule, spread, store};
+use super::model::goal::Goal;
 use super::model::sides::Sides;
-use super::model::topic::Topic;
 use super::output::{
     ActionQuestion, AnswerRecord, QuestionAction, QuestionKind, QuestionState, Questions, Reply, StoreView,
 };
-use super::story::{Scene, Story, StoryWriter};
+use super::story::{Story, StoryContext, StoryWriter};
 use super::track::outages::Outages;
 use super::track::question::{Question, RUMOR_ID_OFFSET};
 use super::track::replayed;
@@ -49,7 +49,7 @@ pub(crate) struct Timeline {
     /// The state before the current command. Set only while a command runs.
     before: Option<Before>,
     /// The update that was stuck before the current command. Set only if the command changes a setting.
-    stuck_update: Option<Topic>,
+    stuck_update: Option<Goal>,
     /// The questions that are no longer displayed, but still tracked to give earlier actions their results. The latest
     /// is first.
     background: Vec<Question>,
@@ -65,7 +65,7 @@ impl Timeline {
 
     fn new(world: &dyn World) -> Self {
         let mut timeline = Self::default();
-        timeline.survey_cluster(world);
+        timeline.count_views(world);
         if let Some(opening) = raise::opening(world) {
             timeline.show(world, timeline.begin(world, opening), None);
         }
@@ -73,7 +73,7 @@ impl Timeline {
     }
 
     /// Refreshes the cached facts about the cluster that only a command can change.
-    fn survey_cluster(&mut self, world: &dyn World) {
+    fn count_views(&mut self, world: &dyn World) {
         self.sides = Sides::of(world);
         self.has_elections = world.nodes().any(|node| world.leadership(node).is_some());
     }
@@ -106,9 +106,9 @@ impl Timeline {
     pub(super) fn question(&self, world: &dyn World, id: i32) -> Option<ActionQuestion> {
         let shown = self.find(id)?;
         let request = self.request_of(id, shown);
-        let store = shown.raised.topic.key().map(|key| store::view(world, key, request));
+        let store = shown.spec.goal.key().map(|key| store::view(world, key, request));
         let mut question = ActionQuestion { store, ..shown.describe(world, &self.sides, id) };
-        shown.raised.expand_steps(&mut question.steps);
+        shown.spec.expand_steps(&mut question.steps);
         Some(question)
     }
 
@@ -116,8 +116,8 @@ impl Timeline {
     /// request if a kill interrupted it.
     fn request_of(&self, id: i32, question: &Question) -> Option<usize> {
         let (latest_id, latest) = &self.questions[0];
-        let is_own = matches!(&question.raised.topic, Topic::Write(write) if write.request == self.request);
-        self.request.filter(|_| id == *latest_id || latest.raised.interrupts && is_own)
+        let is_own = matches!(&question.spec.goal, Goal::Write(write) if write.request == self.request);
+        self.request.filter(|_| id == *latest_id || latest.spec.interrupts && is_own)
     }
 
     pub(crate) fn report(&self, world: &dyn World) -> Questions {
@@ -126,9 +126,9 @@ impl Timeline {
         for (id, shown) in self.shown() {
             let request = self.request_of(*id, shown);
             let mut question = shown.describe(world, sides, *id);
-            question.series.clone_from(&shown.raised.series.commands);
-            question.interrupts = shown.raised.interrupts && questions.is_empty();
-            let key = shown.raised.topic.key().or(key.as_deref());
+            question.series.clone_from(&shown.spec.series.commands);
+            question.interrupts = shown.spec.interrupts && questions.is_empty();
+            let key = shown.spec.goal.key().or(key.as_deref());
             // Both questions are usually about the same key, so reuse the store's view. Computing it means checking
             // every node.
             let latest = questions.first().and_then(|latest| Some((latest.store.as_ref()?, &latest.sides)));
@@ -146,8 +146,8 @@ impl Timeline {
             }
             questions.push(question);
         }
-        let is_request = self.request.is_some() && questions[0].id == world.acted() as i32 - 1;
-        let latest = world.commands()[..world.acted()].last();
+        let is_request = self.request.is_some() && questions[0].id == world.executed() as i32 - 1;
+        let latest = world.commands()[..world.executed()].last();
         let has_replies = !is_request && latest.is_some_and(|latest| latest.command.is_defined_by_protocol());
         let replies = if has_replies { self.replies.clone() } else { Vec::new() };
         let (leaders, followers) = if self.has_elections { failover::roles(world) } else { Default::default() };
@@ -168,7 +168,7 @@ impl Timeline {
     }
 
     pub(crate) fn story(&self, world: &dyn World) -> Story {
-        self.story.report(&Scene {
+        self.story.report(&StoryContext {
             world,
             sides: &self.sides,
             outages: &self.outages,
@@ -178,14 +178,13 @@ impl Timeline {
     }
 
     /// Calls `write` on the story, and then drops the background questions that the story no longer needs.
-    fn write_story(&mut self, world: &dyn World, write: impl FnOnce(&mut StoryWriter, &Scene<'_>)) {
+    fn write_story(&mut self, world: &dyn World, write: impl FnOnce(&mut StoryWriter, &StoryContext<'_>)) {
         let Self { sides, outages, questions, background, story, .. } = self;
-        write(story, &Scene { world, sides, outages, displayed: questions, background });
+        write(story, &StoryContext { world, sides, outages, displayed: questions, background });
         // A read reopens a copy of its question, which then replaces the original.
         self.background.retain(|question| {
-            let is_displayed =
-                self.questions.iter().any(|(_, displayed)| displayed.raised.key() == question.raised.key());
-            !is_displayed && self.story.watches(&question.raised)
+            let is_displayed = self.questions.iter().any(|(_, displayed)| displayed.spec.key() == question.spec.key());
+            !is_displayed && self.story.watches(&question.spec)
         });
     }
 
@@ -194,18 +193,18 @@ impl Timeline {
         self.questions.iter().map(|(_, question)| question).chain(&self.background)
     }
 
-    /// Returns the topic of the latest question about an update, provided that this question is in `state`.
-    fn latest_update(&self, world: &dyn World, state: QuestionState) -> Option<&Topic> {
-        let question = self.followed().find(|question| question.raised.topic.kind().is_about_write())?;
-        (question.current(world, &self.sides).outlook.state() == state).then_some(&question.raised.topic)
+    /// Returns the goal of the latest question about an update, provided that this question is in `state`.
+    fn latest_update(&self, world: &dyn World, state: QuestionState) -> Option<&Goal> {
+        let question = self.followed().find(|question| question.spec.goal.kind().is_about_write())?;
+        (question.current(world, &self.sides).convergence.state() == state).then_some(&question.spec.goal)
     }
 
     fn prepare(&mut self, world: &dyn World) {
-        if let Some(topic) = raise::failover(world) {
-            let recovery = match check::poll(&topic, world, &self.sides).outlook.state() {
+        if let Some(goal) = raise::failover(world) {
+            let recovery = match check::evaluate(&goal, world, &self.sides).convergence.state() {
                 // The cluster did recover from the last action, and has been disturbed again without one.
                 QuestionState::Open
-                    if !self.followed().any(|one| one.raised.is_about_outage() && one.end().is_none()) =>
+                    if !self.followed().any(|one| one.spec.is_about_outage() && one.end().is_none()) =>
                 {
                     QuestionState::Answered
                 }
@@ -217,8 +216,8 @@ impl Timeline {
         for (_, question) in &mut self.questions {
             question.clear_if_finished(world, &self.sides);
         }
-        let shown: Vec<_> = self.shown().iter().map(|(_, question)| &question.raised).collect();
-        let command = &world.commands()[world.acted()].command;
+        let shown: Vec<_> = self.shown().iter().map(|(_, question)| &question.spec).collect();
+        let command = &world.commands()[world.executed()].command;
         let described = self.shown().iter().filter(|_| matches!(command, Command::Kill(_) | Command::Restart(..)));
         let reports = Vec::from_iter(described.map(|(id, question)| question.describe(world, &self.sides, *id)));
         let is_setting = matches!(command, Command::Set(..));
@@ -243,13 +242,13 @@ impl Timeline {
     }
 
     fn update(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
-        let is_earlier = |CommandId(command)| command.is_some_and(|command| command + 1 < world.acted());
+        let is_earlier = |CommandId(command)| command.is_some_and(|command| command + 1 < world.executed());
         let replies = activity.replies.iter().filter(|(_, reply)| !reply.command.is_some_and(is_earlier));
         for (node, reply) in replies.take(MAX_REPLIES - self.replies.len()) {
             self.replies.push(Reply { at: micros(world.now()), node: *node, text: reply.text.to_string() });
         }
         if self.before.is_some() {
-            self.survey_cluster(world);
+            self.count_views(world);
             self.since_command = rule::SinceCommand::new(world);
         } else if activity.is_local {
             self.since_command.observe(world, activity.node);
@@ -259,23 +258,23 @@ impl Timeline {
         let background = self.background.iter_mut().filter(|question| !question.ignores(activity));
         for question in self.questions.iter_mut().map(|(_, question)| question).chain(background) {
             if self.before.is_some() {
-                question.raised.drop_undone_subjects(world);
+                question.spec.drop_undone_subjects(world);
             }
-            question.raised.note_milestones(world, activity.notes);
+            question.spec.note_milestones(world, activity.notes);
             question.observe(world, &self.sides, activity);
         }
         if let Some(before) = self.before.take() {
             self.raise(world, &before, activity);
             self.track_outages(world, activity, true);
-            self.write_story(world, |story, scene| story.record_command(scene, activity));
+            self.write_story(world, |story, context| story.record_command(context, activity));
         } else {
-            if let Some((id, raised)) = replayed::write(world, activity) {
-                self.show(world, self.begin(world, raised), None);
+            if let Some((id, spec)) = replayed::write(world, activity) {
+                self.show(world, self.begin(world, spec), None);
                 self.questions[0].0 = id;
                 self.write_story(world, StoryWriter::record_replayed_write);
             }
             self.track_outages(world, activity, false);
-            self.write_story(world, |story, scene| story.observe(scene, activity));
+            self.write_story(world, |story, context| story.observe(context, activity));
         }
         self.drop_overwritten(world);
         self.story.needs_every_handler(world) || self.followed().any(Question::needs_every_handler)
@@ -286,15 +285,15 @@ impl Timeline {
         if !self.has_elections && !world.has_shards() && self.outages.is_empty() {
             return;
         }
-        let latest = self.questions.first_mut().map(|(_, question)| &mut question.raised);
-        let own = latest.filter(|raised| is_command && raised.acted == world.acted());
+        let latest = self.questions.first_mut().map(|(_, question)| &mut question.spec);
+        let own = latest.filter(|spec| is_command && spec.executed == world.executed());
         self.outages.observe(world, &self.sides, activity, own);
         for question in self.questions.iter_mut().map(|(_, question)| question).chain(&mut self.background) {
             // A leave can cost the quorum some time after its command, and the leader matters more than who has heard.
-            let is_leave = self.has_elections && matches!(question.raised.topic, Topic::Left { .. });
-            if is_leave && self.outages.is_open_since(question.raised.command()) {
-                let raised = Raised { topic: Topic::Leader, ..question.raised.clone() };
-                *question = Question::new(raised, world, &self.sides, None, self.sent_before);
+            let is_leave = self.has_elections && matches!(question.spec.goal, Goal::Left { .. });
+            if is_leave && self.outages.is_open_since(question.spec.command()) {
+                let spec = QuestionSpec { goal: Goal::Leader, ..question.spec.clone() };
+                *question = Question::new(spec, world, &self.sides, None, self.sent_before);
                 question.add_steps(world, activity);
             }
             question.read_outages(world, &self.outages);
@@ -304,12 +303,12 @@ impl Timeline {
     /// Drops the earlier question once a resumed node has written an update that replaces it.
     fn drop_overwritten(&mut self, world: &dyn World) {
         if let [(_, latest), (_, earlier)] = self.shown()
-            && let topic @ Topic::Held { .. } = &latest.raised.topic
-            && let written @ [_] = &spread::written(topic, world)[..]
-            && Topic::Updates(written.to_vec()).replaces(&earlier.raised.topic)
+            && let goal @ Goal::Held { .. } = &latest.spec.goal
+            && let written @ [_] = &spread::written(goal, world)[..]
+            && Goal::Updates(written.to_vec()).replaces(&earlier.spec.goal)
         {
             let (_, overwritten) = self.questions.remove(1);
-            self.story.discard(&overwritten.raised);
+            self.story.discard(&overwritten.spec);
             self.shown = 1;
         }
     }
@@ -317,56 +316,56 @@ impl Timeline {
     fn raise(&mut self, world: &dyn World, before: &Before, activity: &Activity<'_>) {
         let (mut question, request) = match raise::effect(world, before, !self.replies.is_empty()) {
             Effect::None => {
-                let Some(topic) = self.freed_update(world) else { return };
-                let raised = raised(world, QuestionAction::Set, Vec::new(), topic);
-                (self.begin(world, raised), world.latest_waiting())
+                let Some(goal) = self.freed_update(world) else { return };
+                let spec = spec(world, QuestionAction::Set, Vec::new(), goal);
+                (self.begin(world, spec), world.latest_waiting())
             }
-            Effect::Raise(raised, request) => (self.begin(world, raised), request),
-            Effect::Read(raised, request) => {
-                let old = self.questions.iter().find(|(_, old)| raised.topic.replaces(&old.raised.topic));
-                (old.map_or_else(|| self.begin(world, raised), |(_, old)| old.clone()), Some(request))
+            Effect::Raise(spec, request) => (self.begin(world, spec), request),
+            Effect::Read(spec, request) => {
+                let old = self.questions.iter().find(|(_, old)| spec.goal.replaces(&old.spec.goal));
+                (old.map_or_else(|| self.begin(world, spec), |(_, old)| old.clone()), Some(request))
             }
         };
-        if question.raised.acted == world.acted() && !question.raised.series.commands.is_empty() {
+        if question.spec.executed == world.executed() && !question.spec.series.commands.is_empty() {
             question.inherit(&self.questions[0].1);
         }
-        question.raised.note_milestones(world, activity.notes);
+        question.spec.note_milestones(world, activity.notes);
         question.add_steps(world, activity);
         self.show(world, question, request);
     }
 
     /// Returns the update that was stuck before a setting was changed, if it can now spread again.
-    fn freed_update(&mut self, world: &dyn World) -> Option<Topic> {
-        let topic = self.stuck_update.take()?;
-        self.latest_update(world, QuestionState::Open).is_some().then_some(topic)
+    fn freed_update(&mut self, world: &dyn World) -> Option<Goal> {
+        let goal = self.stuck_update.take()?;
+        self.latest_update(world, QuestionState::Open).is_some().then_some(goal)
     }
 
-    fn begin(&self, world: &dyn World, raised: Raised) -> Question {
-        let rumor = spread::shared_word(&raised.topic, world).map(|topic| Raised { topic, ..raised.clone() });
-        let own_writes = raised.own_writes.clone().map(|topic| Raised { topic, ..raised.clone() });
-        let mut question = self.begin_single(world, raised);
+    fn begin(&self, world: &dyn World, spec: QuestionSpec) -> Question {
+        let rumor = spread::shared_word(&spec.goal, world).map(|goal| QuestionSpec { goal, ..spec.clone() });
+        let own_writes = spec.own_writes.clone().map(|goal| QuestionSpec { goal, ..spec.clone() });
+        let mut question = self.begin_single(world, spec);
         question.healed_sides = Rc::clone(&self.healed_sides);
         question.own_writes = own_writes.map(|own| Box::new(self.begin_single(world, own)));
         question.rumor = rumor.map(|rumor| Box::new(self.begin_single(world, rumor)));
         question
     }
 
-    fn begin_single(&self, world: &dyn World, raised: Raised) -> Question {
-        let is_spread = matches!(raised.topic, Topic::Updates(_) | Topic::Write(_));
+    fn begin_single(&self, world: &dyn World, spec: QuestionSpec) -> Question {
+        let is_spread = matches!(spec.goal, Goal::Updates(_) | Goal::Write(_));
         let mut earlier = self.questions.iter().flat_map(|(_, old)| [old].into_iter().chain(old.rumor.as_deref()));
-        let same = earlier.find(|old| is_spread && old.raised.topic == raised.topic);
-        Question::new(raised, world, &self.sides, same.map(|old| old.record.clone()), self.sent_before)
+        let same = earlier.find(|old| is_spread && old.spec.goal == spec.goal);
+        Question::new(spec, world, &self.sides, same.map(|old| old.record.clone()), self.sent_before)
     }
 
     /// Displays `new` as the latest question, and keeps one earlier question that it does not supersede.
     fn show(&mut self, world: &dyn World, mut new: Question, request: Option<usize>) {
-        let is_write = |question: &Question| question.raised.topic.key().is_some();
-        let earlier = self.shown().iter().position(|(_, old)| !ends(&new.raised, &old.raised));
-        let kind = earlier.map(|index| self.questions[index].1.raised.topic.kind());
-        new.raised.interrupts &= matches!(kind, Some(QuestionKind::Update | QuestionKind::Replicas));
+        let is_write = |question: &Question| question.spec.goal.key().is_some();
+        let earlier = self.shown().iter().position(|(_, old)| !ends(&new.spec, &old.spec));
+        let kind = earlier.map(|index| self.questions[index].1.spec.goal.kind());
+        new.spec.interrupts &= matches!(kind, Some(QuestionKind::Update | QuestionKind::Replicas));
         let write = self.questions.iter().position(|(_, old)| is_write(old) && !is_write(&new));
         let mut old: Vec<_> = self.questions.drain(..).map(Some).collect();
-        self.questions.push((world.acted() as i32 - 1, new));
+        self.questions.push((world.executed() as i32 - 1, new));
         self.questions.extend([earlier, write].into_iter().filter_map(|index| old[index?].take()));
         // The story needs only a command's own writes, which cost less to track.
         let hidden = old.into_iter().flatten().map(|(_, mut old)| old.own_writes.take().map_or(old, |own| *own));

@@ -43,7 +43,7 @@ pub(crate) fn waits(
     alarms: &[(Instant, Alarm<'_>)],
 ) -> Vec<RunningTimer> {
     let waits = own.waits.iter().filter_map(|wait| {
-        let latest = || alarms.iter().filter(|(_, alarm)| alarm.says == wait.label).map(|(at, _)| *at).max();
+        let latest = || alarms.iter().filter(|(_, alarm)| alarm.label == wait.label).map(|(at, _)| *at).max();
         let end = wait.left.map(|left| world.now() + left).or_else(latest)?;
         Some(RunningTimer::new(wait.label, wait.subject, Some(wait.length), end))
     });

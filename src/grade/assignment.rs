@@ -2,7 +2,7 @@
 
 use super::file::Schedule;
 use super::run::Run;
-use super::{Challenge, Failure, Gap, Plan, Row, explain};
+use super::{Challenge, Failure, Plan, Row, Violation, explain};
 use crate::grade::stepper::CallQuery;
 use crate::protocols::program;
 use crate::registry::Problems;
@@ -127,7 +127,7 @@ pub struct MissingUpdate {
 struct Counterexample {
     plan: Plan,
     seed: u32,
-    gap: Gap,
+    gap: Violation,
     ended: Instant,
     printed: Vec<String>,
 }
@@ -240,7 +240,7 @@ impl Test {
     }
 
     /// Looks for a smaller cluster that fails in the same way. Skips sizes that the scenario does not fit.
-    fn shrink(&self, program: &str, gap: &Gap, seed_of: &dyn Fn(u32) -> u32) -> Option<Counterexample> {
+    fn shrink(&self, program: &str, gap: &Violation, seed_of: &dyn Fn(u32) -> u32) -> Option<Counterexample> {
         let (sizes, seeds): (&[u32], _) =
             if gap.over_budget { (&[OVER_BUDGET_SIZE], 1) } else { (&SHRINK_SIZES, SHRINK_SEEDS) };
         for &nodes in sizes.iter().filter(|nodes| (self.smallest..self.nodes).contains(nodes)) {

@@ -8,8 +8,7 @@ use crate::time::Instant;
 
 /// A violated requirement, with its explanation.
 #[derive(Clone, Debug)]
-#[doc(alias = "violation")]
-pub struct Gap {
+pub struct Violation {
     /// The node at fault, or `NodeId::NOBODY` if the violation concerns the whole cluster.
     pub node: NodeId,
     /// The update that the node lacks, if that is the violation.
@@ -37,9 +36,9 @@ pub(super) enum Symptom {
     Explained,
     /// A graded variable does not exist, or has the wrong type.
     Undefined(&'static str),
-    /// The node lacks the update in [`Gap::news`].
+    /// The node lacks the update in [`Violation::news`].
     Missing,
-    /// The node still lacked the update in [`Gap::news`] at this deadline.
+    /// The node still lacked the update in [`Violation::news`] at this deadline.
     Late(Instant),
     /// The node's `alive` is wrong about this member.
     Member(NodeId),
@@ -61,7 +60,7 @@ impl Symptom {
     }
 }
 
-impl Gap {
+impl Violation {
     /// Creates a violation at `node` with the message `says`.
     pub fn new(node: NodeId, says: String) -> Self {
         Self {

@@ -22,8 +22,8 @@ pub mod table;
 
 pub use crate::protocols::program::error_line;
 pub use assignment::{Assignment, MissingUpdate, Test, TestResult};
-pub use gap::{Gap, entry};
-pub use plan::{Demand, Look, Plan};
+pub use gap::{Violation, entry};
+pub use plan::{Check, Plan, RunView};
 pub use rules::{Description, TestDescription};
 
 use crate::knob::{Problem, nearest};

@@ -1,7 +1,7 @@
 //! The plan of one test run: its commands, such as writes and faults, and its timed requirements.
 
 use super::property::Property;
-use super::{Gap, seconds};
+use super::{Violation, seconds};
 use crate::dice::{Dice, Purpose};
 use crate::knob::parse_duration;
 use crate::observe::recorder::Recorder;
@@ -61,8 +61,7 @@ pub(super) enum Timing {
 
 /// A condition that a run must meet at a given time.
 #[derive(Clone, Copy)]
-#[doc(alias = "requirement")]
-pub enum Demand {
+pub enum Check {
     /// Every running node has every update that was written, and no others.
     AllKnow,
     /// No running node has an update that no client wrote.
@@ -70,7 +69,7 @@ pub enum Demand {
     /// The average node has sent at most this many bytes so far, including packet headers.
     Bytes(u64),
     /// A custom check, which returns the violation if there is one.
-    That(fn(&Look) -> Option<Gap>),
+    That(fn(&RunView) -> Option<Violation>),
 }
 
 impl Plan {
@@ -102,34 +101,33 @@ impl Plan {
     }
 
     /// Returns the number of a random node, starting at 1.
-    #[doc(alias = "random node")]
-    pub fn anyone(&mut self) -> u32 {
+    pub fn random_node(&mut self) -> u32 {
         1 + self.dice.below(self.nodes)
     }
 
     /// Schedules `count` writes on random nodes, at random times between `from` and `to` seconds.
     pub fn write(&mut self, count: u32, from: f64, to: f64) {
         for _ in 0..count {
-            let (at, node) = (self.between(from, to), self.anyone());
+            let (at, node) = (self.between(from, to), self.random_node());
             self.at(at, &format!("inject {node}"));
         }
     }
 
-    /// Requires `demand` to hold at `at` seconds. The run ends after its last requirement.
-    pub fn demand(&mut self, at: f64, demand: Demand) {
-        self.demand_within(at, at, demand);
+    /// Requires `check` to hold at `at` seconds. The run ends after its last requirement.
+    pub fn check(&mut self, at: f64, check: Check) {
+        self.check_within(at, at, check);
     }
 
-    /// Requires `demand` to hold at some check between `from` and `to` seconds. It is checked once per second.
-    pub fn demand_within(&mut self, from: f64, to: f64, demand: Demand) {
-        let property = Property::Demand(demand);
+    /// Requires `check` to hold at some check between `from` and `to` seconds. It is checked once per second.
+    pub fn check_within(&mut self, from: f64, to: f64, check: Check) {
+        let property = Property::Check(check);
         self.requirements.push(Requirement::new(seconds(from), seconds(to), Timing::Eventually, property));
     }
 
     /// Requires convergence between `from` and `to` seconds after the last command so far. The run ends once it is met.
     pub(super) fn converge(&mut self, from: u64, to: u64) {
         let [from, to] = [from, to].map(|seconds| self.after_last_command(seconds));
-        self.requirements.push(Requirement::new(from, to, Timing::Eventually, Property::Demand(Demand::AllKnow)));
+        self.requirements.push(Requirement::new(from, to, Timing::Eventually, Property::Check(Check::AllKnow)));
     }
 
     /// Requires a property this many seconds after the last command so far.
@@ -227,13 +225,12 @@ pub(super) fn selection(nodes: &[u32]) -> String {
 }
 
 /// A read-only view of a run, for custom checks.
-#[doc(alias = "view")]
-pub struct Look<'a> {
+pub struct RunView<'a> {
     /// The simulation, stopped at the time of the check.
     pub run: &'a Simulation<Family, Recorder>,
 }
 
-impl Look<'_> {
+impl RunView<'_> {
     /// Returns the IDs of all nodes.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
         (1..=self.run.settings().nodes).map(NodeId::new)

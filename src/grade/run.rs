@@ -1,7 +1,7 @@
 //! Runs one plan and checks its requirements.
 
 use super::plan::{Plan, Timing};
-use super::{Gap, Look, explain};
+use super::{RunView, Violation, explain};
 use crate::observe::recorder::Recorder;
 use crate::protocol::NodeId;
 use crate::protocols::program::budget::BUDGETS;
@@ -61,7 +61,7 @@ impl Run {
     }
 
     /// Runs until every requirement is met, or returns the first violation.
-    pub fn judge(&mut self, plan: &Plan) -> Option<Gap> {
+    pub fn judge(&mut self, plan: &Plan) -> Option<Violation> {
         if plan.requirements.iter().any(|requirement| requirement.property.reads_messages()) {
             self.install(Probe::default());
         }
@@ -75,7 +75,7 @@ impl Run {
             let is_last_check = requirement.from >= requirement.until;
             match requirement.property.violation(self) {
                 Some(gap) if is_last_check || requirement.timing == Timing::Always => {
-                    return Some(Gap { may_be_bad_luck: requirement.is_probabilistic, ..gap });
+                    return Some(Violation { may_be_bad_luck: requirement.is_probabilistic, ..gap });
                 }
                 None if is_last_check || requirement.timing == Timing::Eventually => _ = pending.remove(next),
                 _ => requirement.from = requirement.until.min(requirement.from + CHECK_INTERVAL),
@@ -87,7 +87,7 @@ impl Run {
     /// Advances the simulation to `until`. If the monitor halts the run, stops within one batch of events after that.
     pub fn advance(&mut self, until: Instant) {
         while self.monitor().halt.is_none() {
-            let next_command = self.simulation.commands().get(self.simulation.acted());
+            let next_command = self.simulation.commands().get(self.simulation.executed());
             let stop = next_command.map_or(until, |command| command.at.min(until));
             if self.simulation.advance(stop, EVENTS_PER_BATCH) < EVENTS_PER_BATCH && stop == until {
                 return self.record_uptimes(stop);
@@ -99,7 +99,7 @@ impl Run {
     fn record_uptimes(&mut self, now: Instant) {
         for (index, uptime) in self.uptimes.iter_mut().enumerate() {
             let node = NodeId::at(index);
-            let (is_up, crashes) = (self.simulation.is_up(node), self.simulation.life(node));
+            let (is_up, crashes) = (self.simulation.is_up(node), self.simulation.process_epoch(node));
             if crashes != uptime.crashes {
                 *uptime = Uptime { is_up: false, crashed: Some(now), crashes, ..*uptime };
             }
@@ -126,8 +126,8 @@ impl Run {
         program
     }
 
-    pub fn look(&self) -> Look<'_> {
-        Look { run: &self.simulation }
+    pub fn look(&self) -> RunView<'_> {
+        RunView { run: &self.simulation }
     }
 
     pub fn now(&self) -> Instant {

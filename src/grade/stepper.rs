@@ -184,7 +184,7 @@ impl Search<'_> {
                 (*at, *count) = (now, if *at == now { *count + 1 } else { 1 });
                 calls.extend(fits.then_some((now, node, *count - 1)));
             }
-            if !run.happen(Instant::from_micros(until)) {
+            if !run.run_next(Instant::from_micros(until)) {
                 return Ok(calls);
             }
         }
@@ -193,7 +193,7 @@ impl Search<'_> {
     fn trace(&self, (at, node, index): Position) -> Result<Option<Call>, Problem> {
         let tap = Tap::new(node, self.query.focus.clone()).tracing(index, self.query.step);
         let mut run = self.replay(at, tap)?;
-        while program_of(&run).tap().traced.is_none() && run.happen(Instant::from_micros(at)) {}
+        while program_of(&run).tap().traced.is_none() && run.run_next(Instant::from_micros(at)) {}
         let program = program_of(&run);
         let Some(TracedCall { handler, arguments, trace, first_step, step, error_step, error }) =
             program.tap().traced.take()

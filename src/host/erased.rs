@@ -2,7 +2,7 @@
 
 use crate::host::{Host, Times};
 use crate::knob::Problem;
-use crate::protocol::{Belief, Effect, Effectiveness, Info, NodeId, Note, Order, Portable, Start, Update, View, Wire};
+use crate::protocol::{Belief, DeliveryResult, Effect, Info, NodeId, Note, Order, Portable, Start, Update, View, Wire};
 use crate::registry::{Problems, prepare};
 use crate::settings::{ABSENT, Settings, Setup};
 use crate::sim::transit::StreamTerms;
@@ -35,15 +35,14 @@ impl Entry {
 }
 
 /// An output of a real node, for the caller to carry out.
-#[doc(alias = "output")]
-pub enum Wish {
+pub enum HostEffect {
     /// Send `bytes` to node `to`. `tells` lists which of the sender's updates the message carries. `stream` is
     /// `None` for a datagram.
     Send { to: NodeId, bytes: Vec<u8>, wire: Wire, stream: Option<StreamTerms>, tells: Vec<Update> },
     /// Report an event for the log and the metrics.
     Note(Note),
     /// Reply to the user with this text.
-    Say(Rc<str>),
+    Reply(Rc<str>),
     /// Exit the process gracefully.
     Quit,
     /// Crash the process with this error message.
@@ -59,11 +58,10 @@ pub trait Member {
     /// Decodes and delivers a message, and returns whether it was useful, redundant or refused.
     ///
     /// Returns `None`, and changes nothing, if `bytes` is not a valid message for this cluster.
-    #[doc(alias = "receive")]
-    fn hear(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<Effectiveness>;
+    fn receive(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<DeliveryResult>;
     /// Delivers updates that a third-party node sent as JSON. Returns `None` if the protocol cannot accept them, or if
     /// they are invalid.
-    fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<Effectiveness>;
+    fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<DeliveryResult>;
     /// Replaces the topology with a full mesh of the first `nodes` nodes. Call this when more nodes have joined.
     fn meet(&mut self, nodes: u32);
     /// Restores the node's write counter after a restart, given that peer `from` has seen `writes` writes from it.
@@ -77,8 +75,7 @@ pub trait Member {
     /// Returns when to call [`wake`](Self::wake) next, in microseconds on the monotonic clock.
     fn due(&self) -> Option<u64>;
     /// Takes the node's pending outputs, in order.
-    #[doc(alias = "take outputs")]
-    fn wishes(&mut self) -> Vec<Wish>;
+    fn take_effects(&mut self) -> Vec<HostEffect>;
     /// Returns the node's state for display.
     fn view(&self) -> View;
     /// Returns the membership status of `subject`, as this node sees it.
@@ -114,13 +111,13 @@ impl<P: Portable> Member for ErasedHost<P> {
         self.host.start(now, how);
     }
 
-    fn hear(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<Effectiveness> {
+    fn receive(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<DeliveryResult> {
         let message: P::Message = postcard::from_bytes(bytes).ok()?;
         let is_plausible = self.host.protocol().is_plausible(&message, self.me, self.nodes);
         is_plausible.then(|| self.host.message(now, from, &message))
     }
 
-    fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<Effectiveness> {
+    fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<DeliveryResult> {
         let message = self.host.protocol().foreign_gossip(updates)?;
         let is_plausible = self.host.protocol().is_plausible(&message, self.me, self.nodes);
         is_plausible.then(|| self.host.message(now, from, &message))
@@ -150,27 +147,27 @@ impl<P: Portable> Member for ErasedHost<P> {
         self.host.due().map(|at| at.micros())
     }
 
-    fn wishes(&mut self) -> Vec<Wish> {
-        let wishes = self.host.wishes();
+    fn take_effects(&mut self) -> Vec<HostEffect> {
+        let take_effects = self.host.take_effects();
         let protocol = self.host.protocol();
         let known =
             || self.host.view().known.into_iter().map(|row| Update { subject: row.origin, version: row.version });
-        let wish = |effect| match effect {
+        let host_effect = |effect| match effect {
             Effect::Send(to, message) => {
                 let wire = protocol.wire(&message);
                 let tells =
                     if wire.tells { known().filter(|own| protocol.carries(&message, *own)).collect() } else { vec![] };
                 let bytes = postcard::to_stdvec(&message).expect("our own messages can be written");
                 let terms = || StreamTerms::new(protocol.connection(self.host.state(), &message), wire.payload);
-                Wish::Send { to, bytes, wire, stream: wire.stream.then(terms), tells }
+                HostEffect::Send { to, bytes, wire, stream: wire.stream.then(terms), tells }
             }
-            Effect::Note(note) => Wish::Note(note),
-            Effect::Say(reply) => Wish::Say(reply.text),
-            Effect::Quit => Wish::Quit,
-            Effect::Fault(why) => Wish::Fault(why),
+            Effect::Note(note) => HostEffect::Note(note),
+            Effect::Reply(reply) => HostEffect::Reply(reply.text),
+            Effect::Quit => HostEffect::Quit,
+            Effect::Fault(why) => HostEffect::Fault(why),
             Effect::Timer(..) | Effect::Tick(..) | Effect::Again(_) => unreachable!("a host sees to these itself"),
         };
-        wishes.into_iter().map(wish).collect()
+        take_effects.into_iter().map(host_effect).collect()
     }
 
     fn view(&self) -> View {

@@ -3,7 +3,7 @@
 //! The caller passes each input to the [`Host`] along with the current time, and carries out the resulting effects.
 //!
 //! ```text
-//!   start / message / refused / order / wake, each with the time ──▶ Host ──▶ wishes: send, note, say, quit
+//!   start / message / refused / order / wake, each with the time ──▶ Host ──▶ effects: send, note, reply, quit
 //!                                           sleep until due()
 //! ```
 //!
@@ -16,7 +16,7 @@ pub mod relayed;
 use crate::dice::{self, Dice, Purpose};
 use crate::knob::Problem;
 use crate::protocol::{
-    Belief, Context, Effect, Effectiveness, NodeId, Note, Order, Portable, Protocol, Request, Start, Update, View,
+    Belief, Context, DeliveryResult, Effect, NodeId, Note, Order, Portable, Protocol, Request, Start, Update, View,
     expand_repeated_sends,
 };
 use crate::settings::Settings;
@@ -49,7 +49,7 @@ pub struct Host<P: Protocol> {
     timers: BTreeMap<(Instant, u64), P::Timer>,
     timers_set: u64,
     clock_key: u64,
-    wishes: Vec<Effect<P>>,
+    take_effects: Vec<Effect<P>>,
 }
 
 impl<P: Protocol> Host<P> {
@@ -73,7 +73,7 @@ impl<P: Protocol> Host<P> {
             timers: BTreeMap::new(),
             timers_set: 0,
             clock_key: dice::key(rng_seed, Purpose::Clock),
-            wishes: Vec::new(),
+            take_effects: Vec::new(),
             protocol,
         })
     }
@@ -84,7 +84,7 @@ impl<P: Protocol> Host<P> {
     }
 
     /// Delivers a message, and returns whether it was useful, redundant or refused.
-    pub fn message(&mut self, now: Times, from: NodeId, message: &P::Message) -> Effectiveness {
+    pub fn message(&mut self, now: Times, from: NodeId, message: &P::Message) -> DeliveryResult {
         self.run(now, false, |protocol, node, ctx| protocol.message(node, ctx, from, message))
     }
 
@@ -124,9 +124,8 @@ impl<P: Protocol> Host<P> {
     }
 
     /// Takes the pending effects, in order, for the caller to carry out. The host handles timer effects itself.
-    #[doc(alias = "take outputs")]
-    pub fn wishes(&mut self) -> Vec<Effect<P>> {
-        std::mem::take(&mut self.wishes)
+    pub fn take_effects(&mut self) -> Vec<Effect<P>> {
+        std::mem::take(&mut self.take_effects)
     }
 
     /// Returns the configured protocol.
@@ -159,18 +158,18 @@ impl<P: Protocol> Host<P> {
         now: Times,
         starting: bool,
         handler: impl FnOnce(&P, &mut P::Node, &mut Context<'_, P>),
-    ) -> Effectiveness {
+    ) -> DeliveryResult {
         let mut effects = Vec::new();
         let mut ctx = Context {
             me: self.me,
             now: now.wall,
             steady: now.steady,
             true_time: now.steady,
-            frozen_round: None,
+            sync_round: None,
             dice: &mut self.dice,
             topology: &self.topology,
             commons: &mut self.commons,
-            effect: Effectiveness::default(),
+            effect: DeliveryResult::default(),
             effects: &mut effects,
             disconnects: None,
             limits: None,
@@ -187,11 +186,11 @@ impl<P: Protocol> Host<P> {
                     let key = || Clock::turn_key(now.steady, position as u64, self.me);
                     (self.clock.gap(every, starting, self.clock_key, key), timer)
                 }
-                wish => {
-                    if let Effect::Note(Note::Needed(_)) = wish {
-                        did.add(Effectiveness::USEFUL);
+                host_effect => {
+                    if let Effect::Note(Note::Needed(_)) = host_effect {
+                        did.add(DeliveryResult::USEFUL);
                     }
-                    self.wishes.push(wish);
+                    self.take_effects.push(host_effect);
                     continue;
                 }
             };

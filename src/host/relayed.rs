@@ -16,7 +16,7 @@
 //! ```
 
 use crate::host::Times;
-use crate::host::erased::{Entry, Member, Wish};
+use crate::host::erased::{Entry, HostEffect, Member};
 use crate::protocol::{Belief, NodeId, Note, Order, Start};
 #[cfg(feature = "python")]
 use crate::protocols::program::Program;
@@ -59,8 +59,7 @@ impl Relayed {
     }
 
     /// Handles a line from the relay, ignoring it if it is invalid. Then fires the timers that are due.
-    #[doc(alias = "receive")]
-    pub fn hear(&mut self, now: Times, line: &str) {
+    pub fn receive(&mut self, now: Times, line: &str) {
         match line.split_once(' ').unwrap_or((line, "")) {
             // Both protocols that phones run (SWIM and Python programs) accept writes, so the result can be ignored.
             ("write", _) => _ = self.node.order(now, Order::Inject),
@@ -76,12 +75,12 @@ impl Relayed {
     fn receive_message(&mut self, now: Times, from: &str, letter: &str) -> Option<()> {
         let (sent, bytes) = letter.split_once(' ')?;
         let (from, sent): (u32, u64) = (from.parse().ok()?, sent.parse().ok()?);
-        let effect = self.node.hear(now, NodeId::new(from), &from_hex(bytes)?)?;
+        let effect = self.node.receive(now, NodeId::new(from), &from_hex(bytes)?)?;
         self.flush_outputs(|notes| Some(report::hears(from, sent, effect, notes)));
         Some(())
     }
 
-    /// Returns when to call [`hear`](Self::hear) next to fire timers, in microseconds on the monotonic clock.
+    /// Returns when to call [`receive`](Self::receive) next to fire timers, in microseconds on the monotonic clock.
     pub fn due(&self) -> Option<u64> {
         self.node.due()
     }
@@ -117,18 +116,18 @@ impl Relayed {
     /// formats, then a line for each message.
     fn flush_outputs(&mut self, found: impl Fn(&[Note]) -> Option<String>) {
         let (mut notes, mut sends) = (Vec::new(), String::new());
-        for wish in self.node.wishes() {
-            match wish {
-                Wish::Note(note) => notes.push(note),
-                Wish::Send { to, bytes, wire, stream, tells } => {
+        for host_effect in self.node.take_effects() {
+            match host_effect {
+                HostEffect::Note(note) => notes.push(note),
+                HostEffect::Send { to, bytes, wire, stream, tells } => {
                     let line = report::sends(to, (wire.kind, bytes.len() as u32), &tells);
                     sends += &match stream {
                         Some(terms) => format!("{line}={} {}\n", to_hex(&bytes), write_terms(terms)),
                         None => format!("{line}|{}\n", to_hex(&bytes)),
                     };
                 }
-                Wish::Fault(why) => sends += &format!("fails {}\n", why.replace('\n', " ")),
-                Wish::Say(_) | Wish::Quit => {}
+                HostEffect::Fault(why) => sends += &format!("fails {}\n", why.replace('\n', " ")),
+                HostEffect::Reply(_) | HostEffect::Quit => {}
             }
         }
         self.said.extend(found(&notes).map(|line| line + "\n"));

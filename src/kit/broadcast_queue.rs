@@ -15,9 +15,9 @@
 //!   never sent    . . . . . 1      the next packet: f, e, b, d, a
 //! ```
 
-use super::few::Few;
+use super::capacity::spare_capacity;
 use super::prefetch;
-use super::snug::spare_capacity;
+use super::small_list::SmallList;
 use smallvec::SmallVec;
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -32,8 +32,7 @@ pub fn retransmit_limit(multiplier: u32, nodes: u32) -> u32 {
 }
 
 /// A broadcast: an update that can be queued for gossip.
-#[doc(alias = "Broadcast")]
-pub trait News: Copy {
+pub trait Broadcast: Copy {
     /// Returns the subject, if this broadcast replaces older ones about it (memberlist's `Broadcast.Invalidates`).
     fn topic(&self) -> Option<u16>;
     /// Returns the size on the wire, which must be at most 65,535 bytes.
@@ -78,12 +77,12 @@ const SPAN: usize = u64::BITS as usize;
 const SEND: u64 = 1 << 48;
 
 impl Bundle {
-    /// Creates a bundle that holds only the broadcast at index `place`.
+    /// Creates a bundle that holds only the broadcast at index `index`.
     #[inline]
-    fn of(place: usize, sent: u32, bytes: u32) -> Self {
+    fn of(index: usize, sent: u32, bytes: u32) -> Self {
         debug_assert!(bytes <= 0xffff, "news of {bytes} bytes");
-        let upside_down = !(u64::from(bytes) << 32 | (place - place % SPAN) as u64) % SEND;
-        Self { rank: u64::from(sent) * SEND + upside_down, members: 1 << (SPAN - 1 - place % SPAN) }
+        let upside_down = !(u64::from(bytes) << 32 | (index - index % SPAN) as u64) % SEND;
+        Self { rank: u64::from(sent) * SEND + upside_down, members: 1 << (SPAN - 1 - index % SPAN) }
     }
 
     fn sent(self) -> u32 {
@@ -104,9 +103,9 @@ impl Bundle {
     fn places(self) -> impl Iterator<Item = usize> {
         let mut rest = self.members;
         std::iter::from_fn(move || {
-            let place = (rest > 0).then(|| self.start() + SPAN - 1 - rest.trailing_zeros() as usize)?;
+            let index = (rest > 0).then(|| self.start() + SPAN - 1 - rest.trailing_zeros() as usize)?;
             rest &= rest - 1;
-            Some(place)
+            Some(index)
         })
     }
 
@@ -142,22 +141,22 @@ impl<M> Default for BroadcastQueue<M> {
     }
 }
 
-impl<M: News> BroadcastQueue<M> {
+impl<M: Broadcast> BroadcastQueue<M> {
     /// Queues a broadcast, replacing any older one with the same topic.
-    pub fn push(&mut self, news: M) {
-        self.push_lazily(news);
+    pub fn push(&mut self, broadcast: M) {
+        self.push_lazily(broadcast);
         self.flush();
     }
 
     /// Like [`push`](Self::push), but defers the search for replaced broadcasts to the next `take` or `flush`, which
     /// does one search for all of them. Until then, `len` and `iter` work on a copy.
     #[inline]
-    pub(crate) fn push_lazily(&mut self, news: M) {
+    pub(crate) fn push_lazily(&mut self, broadcast: M) {
         let backlog = self.0.get_or_insert_with(Backlog::new);
         if backlog.pieces.len() == backlog.pieces.capacity() {
             backlog.sweep();
         }
-        backlog.pieces.push(news);
+        backlog.pieces.push(broadcast);
     }
 
     /// Drops the queued broadcasts that were replaced by calls to [`push_lazily`](Self::push_lazily), and orders the
@@ -175,9 +174,9 @@ impl<M: News> BroadcastQueue<M> {
     /// A broadcast that does not fit is skipped in favor of shorter ones. Those that have now been sent `limit` times
     /// are dropped.
     #[inline(always)]
-    pub fn take(&mut self, budget: &mut u32, overhead: u32, limit: u32) -> Few<M> {
+    pub fn take(&mut self, budget: &mut u32, overhead: u32, limit: u32) -> SmallList<M> {
         self.flush();
-        let Some(backlog) = &mut self.0 else { return Few::None };
+        let Some(backlog) = &mut self.0 else { return SmallList::None };
         let all = backlog.bytes + u64::from(backlog.waiting * overhead);
         let taken = if all <= u64::from(*budget) {
             *budget -= all as u32;
@@ -213,7 +212,7 @@ impl<M: News> BroadcastQueue<M> {
         self.0.iter().flat_map(|backlog| {
             let merged = backlog.merged();
             let places = (0..merged.bundles.len()).flat_map(move |index| merged.bundles[index].places());
-            places.map(|place| &backlog.pieces[place])
+            places.map(|position| &backlog.pieces[position])
         })
     }
 
@@ -236,7 +235,7 @@ impl<M: News> BroadcastQueue<M> {
     }
 }
 
-impl<M: News> Backlog<M> {
+impl<M: Broadcast> Backlog<M> {
     fn new() -> Box<Self> {
         let (pieces, bundles, packet) = Default::default();
         Box::new(Self { pieces, first_pending: 0, bundles, waiting: 0, bytes: 0, shortest: 0xffff, packet })
@@ -260,7 +259,7 @@ impl<M: News> Backlog<M> {
     /// Adds the newly pushed broadcasts to the send order, and drops older broadcasts on the same topics.
     #[inline(never)]
     fn merge_pending(&mut self) {
-        let has_topics = self.pieces[self.first_pending..].iter().any(|news| news.topic().is_some());
+        let has_topics = self.pieces[self.first_pending..].iter().any(|broadcast| broadcast.topic().is_some());
         if has_topics && self.pieces.len() > 2 * SPAN {
             prefetch::slice(&self.bundles, |bundle| bundle.sent());
             prefetch::slice(&self.pieces, M::bytes);
@@ -279,10 +278,10 @@ impl<M: News> Backlog<M> {
     #[inline(always)]
     fn bundle_pending(&mut self, topics: &mut TopicSet) {
         let mut open = Bundle { rank: 0, members: 0 };
-        for place in (self.first_pending..self.pieces.len()).rev() {
-            let news = self.pieces[place];
-            let mut bundle = Bundle::of(place, 0, news.bytes());
-            bundle.members *= u64::from(news.topic().is_none_or(|topic| topics.insert(topic)));
+        for position in (self.first_pending..self.pieces.len()).rev() {
+            let broadcast = self.pieces[position];
+            let mut bundle = Bundle::of(position, 0, broadcast.bytes());
+            bundle.members *= u64::from(broadcast.topic().is_none_or(|topic| topics.insert(topic)));
             if !open.absorbs(&bundle) {
                 self.add(std::mem::replace(&mut open, bundle));
             }
@@ -298,17 +297,17 @@ impl<M: News> Backlog<M> {
         self.waiting += bundle.members.count_ones();
         self.bytes += u64::from(bundle.members.count_ones() * bundle.bytes());
         self.shortest = self.shortest.min(bundle.bytes());
-        let place = self.bundles.iter().rposition(|other| other.rank >= bundle.rank).map_or(0, |place| place + 1);
-        if !self.bundles[..place].last_mut().is_some_and(|other| other.absorbs(&bundle)) {
-            self.bundles.insert(place, bundle);
+        let index = self.bundles.iter().rposition(|other| other.rank >= bundle.rank).map_or(0, |index| index + 1);
+        if !self.bundles[..index].last_mut().is_some_and(|other| other.absorbs(&bundle)) {
+            self.bundles.insert(index, bundle);
         }
     }
 
     /// Drops the older broadcasts on these topics. Newly pushed (pending) broadcasts are kept.
     fn forget_topics(&mut self, topics: &TopicSet) {
         let older = &self.pieces[..self.first_pending];
-        let is_replaced = |news: &M| news.topic().is_some_and(|topic| topics.contains(topic));
-        let members = |span: &[M]| span.iter().fold(0, |bits, news| 2 * bits + u64::from(is_replaced(news)));
+        let is_replaced = |broadcast: &M| broadcast.topic().is_some_and(|topic| topics.contains(topic));
+        let members = |span: &[M]| span.iter().fold(0, |bits, broadcast| 2 * bits + u64::from(is_replaced(broadcast)));
         let replaced: SmallVec<[u64; 16]> =
             older.chunks(SPAN).map(|span| members(span) << (SPAN - span.len())).collect();
         let replaced = replaced.as_slice();
@@ -323,13 +322,13 @@ impl<M: News> Backlog<M> {
     /// Takes every queued broadcast.
     ///
     /// This keeps their order and drops only the last ones, so packets can share one list until the next push.
-    fn take_all(&mut self, limit: u32) -> Few<M> {
+    fn take_all(&mut self, limit: u32) -> SmallList<M> {
         let packet = self.packet.take().unwrap_or_else(|| {
             let mut places = self.bundles.iter().rev().flat_map(|bundle| bundle.places());
             // A range has a known length, so `collect` writes straight into the `Rc` without a temporary vector.
             (0..self.waiting).map(|_| self.pieces[places.next().expect("as many as wait")]).collect()
         });
-        let taken = Few::Many(self.waiting, self.packet.insert(packet).clone());
+        let taken = SmallList::Many(self.waiting, self.packet.insert(packet).clone());
         self.bundles.iter_mut().for_each(|bundle| bundle.rank += SEND);
         while self.bundles.first().is_some_and(|bundle| bundle.sent() >= limit) {
             let bundle = self.bundles.remove(0);
@@ -346,7 +345,7 @@ impl<M: News> Backlog<M> {
     }
 
     #[inline(never)]
-    fn take_some(&mut self, bytes_left: &mut u32, overhead: u32, limit: u32) -> Few<M> {
+    fn take_some(&mut self, bytes_left: &mut u32, overhead: u32, limit: u32) -> SmallList<M> {
         self.packet = None;
         let (mut next, mut budget) = (self.bundles.len(), *bytes_left);
         let (any, max_pieces) = (self.pieces[self.pieces.len() - 1], budget / (overhead + self.shortest));
@@ -379,19 +378,19 @@ impl<M: News> Backlog<M> {
         }
         self.put_back(next);
         *bytes_left = budget;
-        Few::Many(count as u32, packet)
+        SmallList::Many(count as u32, packet)
     }
 
     /// Restores the order of the bundles from `start` on. Uses insertion sort, because they rarely move far.
     fn put_back(&mut self, start: usize) {
         let bundles = &mut self.bundles[..];
-        for mut place in start..bundles.len() {
-            let bundle = bundles[place];
-            while place > 0 && bundles[place - 1].rank < bundle.rank {
-                bundles[place] = bundles[place - 1];
-                place -= 1;
+        for mut index in start..bundles.len() {
+            let bundle = bundles[index];
+            while index > 0 && bundles[index - 1].rank < bundle.rank {
+                bundles[index] = bundles[index - 1];
+                index -= 1;
             }
-            bundles[place] = bundle;
+            bundles[index] = bundle;
         }
         self.bundles.dedup_by(|bundle, kept| kept.absorbs(bundle));
     }
@@ -409,8 +408,8 @@ impl<M: News> Backlog<M> {
                 // Compaction only moves a bundle's broadcasts closer together, so they end up in at most two spans.
                 let first = new_places[bundle.start()] as usize / SPAN * SPAN;
                 let mut members = [0; 2];
-                for place in bundle.places() {
-                    let offset = new_places[place] as usize - first;
+                for index in bundle.places() {
+                    let offset = new_places[index] as usize - first;
                     members[offset / SPAN] |= 1 << (SPAN - 1 - offset % SPAN);
                 }
                 for (start, members) in [(first, members[0]), (first + SPAN, members[1])] {
@@ -435,10 +434,10 @@ impl<M: News> Backlog<M> {
         let mut live = vec![0u64; self.pieces.len().div_ceil(SPAN)];
         self.bundles.iter().for_each(|bundle| live[bundle.start() / SPAN] |= bundle.members);
         let (len, pieces, mut kept) = (self.pieces.len(), &mut self.pieces[..], 0);
-        let keep = |place: usize| {
+        let keep = |index: usize| {
             let new_place = kept;
-            pieces[new_place] = pieces[place];
-            kept += (live[place / SPAN] >> (SPAN - 1 - place % SPAN)) as usize & 1;
+            pieces[new_place] = pieces[index];
+            kept += (live[index / SPAN] >> (SPAN - 1 - index % SPAN)) as usize & 1;
             new_place as u32
         };
         let new_places = (0..len).map(keep).collect();
@@ -472,7 +471,7 @@ mod tests {
     #[derive(Clone, Copy, Debug, PartialEq)]
     struct Note(usize, &'static str, u32);
 
-    impl News for Note {
+    impl Broadcast for Note {
         fn topic(&self) -> Option<u16> {
             Some(self.0 as u16)
         }

@@ -281,11 +281,11 @@ impl Merged {
         seen: impl Iterator<Item = &'a Self>,
     ) -> Option<Self> {
         let node = by.node.number();
-        let mut says = match rule {
+        let mut payload = match rule {
             Rule::OrSet | Rule::Siblings => Self::of(rule, seen),
             _ => own.cloned().unwrap_or(Self::empty(rule)),
         };
-        match (&mut says, order) {
+        match (&mut payload, order) {
             (Self::LastWriter(register), Order::Inject) => _ = register.write(by.now, node, by.value()),
             (Self::Union(set), Order::Inject) => _ = set.add(by.value()),
             (Self::Counter(counter), Order::Inject) => counter.add(node, 1),
@@ -296,10 +296,10 @@ impl Merged {
             }
             (Self::Siblings(siblings), Order::Inject) => siblings.write(node, &siblings.context(), by.value()),
             (Self::Tombstones(store), Order::Inject) => store.write(node, by.value()),
-            (Self::Tombstones(store), Order::Remove) => return store.delete(node, by.now).then_some(says),
+            (Self::Tombstones(store), Order::Remove) => return store.delete(node, by.now).then_some(payload),
             _ => return None,
         }
-        Some(says)
+        Some(payload)
     }
 }
 

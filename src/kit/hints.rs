@@ -40,8 +40,8 @@ impl<T: Merge> Hints<T> {
     /// Removes and returns the hint for `owner` and `key`, if `is_had` confirms that the owner has received the hint's
     /// whole value. Otherwise keeps the hint.
     pub fn deliver(&mut self, owner: NodeId, key: &Rc<str>, is_had: impl Fn(&T) -> bool) -> Option<T> {
-        let place = (owner, key.clone());
-        if self.0.get(&place).is_some_and(is_had) { self.0.remove(&place) } else { None }
+        let entry_key = (owner, key.clone());
+        if self.0.get(&entry_key).is_some_and(is_had) { self.0.remove(&entry_key) } else { None }
     }
 
     /// Removes and returns the hints of all owners for which `is_meant` returns `true`.

@@ -11,10 +11,8 @@ use crate::report::Count;
 use smallvec::SmallVec;
 
 /// A node that is asked to serve a key, either as a replica or as the fallback for a replica that is down.
-#[doc(alias = "Replica")]
-#[doc(alias = "Fallback")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Keeper {
+pub struct QuorumTarget {
     /// The node that receives the request.
     pub node: NodeId,
     /// The replica on whose behalf `node` acts. Equal to `node` unless that is a fallback.
@@ -22,20 +20,20 @@ pub struct Keeper {
 }
 
 /// A list that stays inline for typical replication factors.
-type Few<T> = SmallVec<[T; 4]>;
+type NodeList<T> = SmallVec<[T; 4]>;
 
 /// The state of one quorum request: the nodes that were asked, and those that have replied.
 #[derive(Clone, Debug)]
 pub struct Quorum {
     needed: usize,
-    keepers: Few<Keeper>,
-    answered: Few<NodeId>,
+    targets: NodeList<QuorumTarget>,
+    answered: NodeList<NodeId>,
 }
 
 impl Quorum {
     /// Creates a quorum that requires `needed` replies.
     pub fn new(needed: u32) -> Self {
-        Self { needed: needed as usize, keepers: Few::new(), answered: Few::new() }
+        Self { needed: needed as usize, targets: NodeList::new(), answered: NodeList::new() }
     }
 
     /// Chooses a live node to ask for each replica that has none yet, and returns the newly chosen nodes. No node is
@@ -48,18 +46,18 @@ impl Quorum {
         mut around: impl Iterator<Item = NodeId>,
         copies: u32,
         is_up: impl Fn(NodeId) -> bool,
-    ) -> Few<Keeper> {
-        let owners: Few<_> = around.by_ref().take(copies as usize).collect();
-        let asked = self.keepers.len();
+    ) -> NodeList<QuorumTarget> {
+        let owners: NodeList<_> = around.by_ref().take(copies as usize).collect();
+        let asked = self.targets.len();
         for owner in owners {
-            if self.keepers.iter().any(|keeper| keeper.owner == owner && is_up(keeper.node)) {
+            if self.targets.iter().any(|target| target.owner == owner && is_up(target.node)) {
                 continue;
             }
-            let is_free = |node: &NodeId| is_up(*node) && self.keepers.iter().all(|keeper| keeper.node != *node);
+            let is_free = |node: &NodeId| is_up(*node) && self.targets.iter().all(|target| target.node != *node);
             let found = if is_up(owner) { Some(owner) } else { around.find(is_free) };
-            self.keepers.extend(found.map(|node| Keeper { node, owner }));
+            self.targets.extend(found.map(|node| QuorumTarget { node, owner }));
         }
-        self.keepers[asked..].into()
+        self.targets[asked..].into()
     }
 
     /// Records a reply from `node`. Ignores duplicates, and nodes that were not asked.
@@ -71,12 +69,12 @@ impl Quorum {
 
     /// Returns the replica on whose behalf `node` was asked, or `None` if it was not asked.
     pub fn owner(&self, node: NodeId) -> Option<NodeId> {
-        self.keepers.iter().find(|keeper| keeper.node == node).map(|keeper| keeper.owner)
+        self.targets.iter().find(|target| target.node == node).map(|target| target.owner)
     }
 
     /// Iterates over the nodes that were asked and have not replied.
     pub fn silent(&self) -> impl Iterator<Item = NodeId> {
-        self.keepers.iter().map(|keeper| keeper.node).filter(|node| !self.answered.contains(node))
+        self.targets.iter().map(|target| target.node).filter(|node| !self.answered.contains(node))
     }
 
     /// Returns the number of nodes that have replied.
@@ -123,7 +121,7 @@ mod tests {
     fn a_fallback_replaces_a_down_replica_and_two_replies_suffice() {
         let mut quorum = Quorum::new(2);
         let asked = quorum.fill(nodes(1..=5).into_iter(), 3, |node| node.number() != 2);
-        let pairs: Vec<_> = asked.iter().map(|keeper| (keeper.node.number(), keeper.owner.number())).collect();
+        let pairs: Vec<_> = asked.iter().map(|target| (target.node.number(), target.owner.number())).collect();
         assert_eq!(pairs, [(1, 1), (4, 2), (3, 3)]);
         for (node, is_met) in [(4, false), (4, false), (5, false), (1, true)] {
             quorum.answer(NodeId::new(node));
@@ -134,7 +132,7 @@ mod tests {
     proptest! {
         /// Nodes fail one after another while the request is in progress.
         #[test]
-        fn every_replica_has_a_live_keeper_while_fallbacks_remain(
+        fn every_replica_has_a_live_target_while_fallbacks_remain(
             copies in 1u32..5,
             fall in prop::collection::vec(1u32..10, 0..9),
         ) {
@@ -142,15 +140,15 @@ mod tests {
             for fallen in 0..=fall.len() {
                 let is_up = |node: NodeId| !fall[..fallen].contains(&node.number());
                 let asked = quorum.fill(nodes(1..10).into_iter(), copies, is_up);
-                prop_assert!(asked.iter().all(|keeper| is_up(keeper.node)));
-                let mut all: Vec<_> = quorum.keepers.iter().map(|keeper| keeper.node).collect();
-                let kept = |owner: &NodeId| quorum.keepers.iter().any(|keeper| keeper.owner == *owner && is_up(keeper.node));
+                prop_assert!(asked.iter().all(|target| is_up(target.node)));
+                let mut all: Vec<_> = quorum.targets.iter().map(|target| target.node).collect();
+                let kept = |owner: &NodeId| quorum.targets.iter().any(|target| target.owner == *owner && is_up(target.node));
                 let lacking = nodes(1..=copies).iter().filter(|owner| !kept(owner)).count();
                 let idle = nodes(1..10).into_iter().filter(|node| is_up(*node) && !all.contains(node)).count();
                 prop_assert!(lacking == 0 || idle == 0, "{lacking} owners lack a keeper, and {idle} nodes are idle");
                 all.sort_unstable();
                 all.dedup();
-                prop_assert_eq!(all.len(), quorum.keepers.len(), "nobody is asked twice");
+                prop_assert_eq!(all.len(), quorum.targets.len(), "nobody is asked twice");
             }
         }
     }

@@ -5,10 +5,10 @@
 
 /// Sorts `list` by ascending key. The sort is stable.
 pub fn in_order<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
-    let mut places: Vec<(u64, u32)> = list.iter().zip(0..).map(|(entry, place)| (key(entry), place)).collect();
+    let mut places: Vec<(u64, u32)> = list.iter().zip(0..).map(|(entry, index)| (key(entry), index)).collect();
     places.sort_unstable();
     let mut list: Vec<Option<T>> = list.into_iter().map(Some).collect();
-    places.into_iter().filter_map(|(_, place)| list[place as usize].take()).collect()
+    places.into_iter().filter_map(|(_, index)| list[index as usize].take()).collect()
 }
 
 #[cfg(test)]

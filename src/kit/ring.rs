@@ -34,9 +34,9 @@ impl Ring {
         (1..=nodes).flat_map(tokens_of).collect()
     }
 
-    /// Iterates over the distinct nodes clockwise from position `place`, starting with the owner of that position.
-    pub fn from(&self, place: u64) -> impl Iterator<Item = NodeId> + '_ {
-        let first = self.tokens.partition_point(|(token, _)| *token < place);
+    /// Iterates over the distinct nodes clockwise from position `index`, starting with the owner of that position.
+    pub fn from(&self, position: u64) -> impl Iterator<Item = NodeId> + '_ {
+        let first = self.tokens.partition_point(|(token, _)| *token < position);
         let (before, after) = self.tokens.split_at(first);
         each_once(after.iter().chain(before).map(|(_, owner)| *owner)).take(self.owners)
     }
@@ -55,21 +55,20 @@ impl Ring {
     /// `copies`.
     ///
     /// These are the nearest `copies - 1` nodes on both sides of each of its tokens, among those marked in `counted`.
-    #[doc(alias = "co_replicas")]
-    pub fn fellows(&self, node: NodeId, copies: usize, counted: &[bool]) -> BTreeSet<NodeId> {
+    pub fn co_replicas(&self, node: NodeId, copies: usize, counted: &[bool]) -> BTreeSet<NodeId> {
         let owners: Vec<_> =
             self.tokens.iter().map(|(_, owner)| *owner).filter(|owner| counted[owner.index()]).collect();
         let others = counted.iter().filter(|counts| **counts).count().saturating_sub(1);
-        let mut fellows = BTreeSet::new();
-        for own in (0..owners.len()).filter(|place| owners[*place] == node) {
+        let mut co_replicas = BTreeSet::new();
+        for own in (0..owners.len()).filter(|position| owners[*position] == node) {
             let around = owners[own..].iter().chain(&owners[..own]).copied().filter(|owner| *owner != node);
-            fellows.extend(each_once(around.clone()).take(copies - 1));
-            fellows.extend(each_once(around.rev()).take(copies - 1));
-            if fellows.len() == others {
+            co_replicas.extend(each_once(around.clone()).take(copies - 1));
+            co_replicas.extend(each_once(around.rev()).take(copies - 1));
+            if co_replicas.len() == others {
                 break;
             }
         }
-        fellows
+        co_replicas
     }
 
     /// Returns all tokens with their owners, sorted by position.
@@ -77,10 +76,10 @@ impl Ring {
         &self.tokens
     }
 
-    /// Returns the first token at or clockwise from `place`. Positions with the same token have the same replicas.
-    pub fn token(&self, place: u64) -> u64 {
-        let first = self.tokens.partition_point(|(token, _)| *token < place);
-        self.tokens.get(first).or(self.tokens.first()).map_or(place, |(token, _)| *token)
+    /// Returns the first token at or clockwise from `index`. Positions with the same token have the same replicas.
+    pub fn token(&self, position: u64) -> u64 {
+        let first = self.tokens.partition_point(|(token, _)| *token < position);
+        self.tokens.get(first).or(self.tokens.first()).map_or(position, |(token, _)| *token)
     }
 }
 
@@ -103,8 +102,7 @@ fn each_once(owners: impl Iterator<Item = NodeId>) -> impl Iterator<Item = NodeI
 }
 
 /// Hashes a key to its position on the ring.
-#[doc(alias = "position")]
-pub fn place(key: &str) -> u64 {
+pub fn position(key: &str) -> u64 {
     key.bytes().fold(0, |hash, byte| mix(hash ^ (u64::from(byte) + 1)))
 }
 
@@ -114,13 +112,16 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn fellows_are_the_nodes_that_share_a_range() {
+    fn co_replicas_are_the_nodes_that_share_a_range() {
         for seed in 0..200 {
             let (ring, node, copies) = (Ring::random(seed, 12, 1 + seed % 3), NodeId::new(1), 1 + seed as usize % 5);
             let counted: Vec<_> = (0..12).map(|other| mix(u64::from(seed) + 1) >> other & 1 == 1).collect();
             let have = |token| ring.from(token).filter(|owner| counted[owner.index()]).take(copies).collect::<Vec<_>>();
             let shared = ring.tokens.iter().map(|(token, _)| have(*token)).filter(|owners| owners.contains(&node));
-            assert_eq!(ring.fellows(node, copies, &counted), shared.flatten().filter(|other| *other != node).collect());
+            assert_eq!(
+                ring.co_replicas(node, copies, &counted),
+                shared.flatten().filter(|other| *other != node).collect()
+            );
         }
     }
 
@@ -128,7 +129,7 @@ mod tests {
     fn a_key_belongs_to_the_next_token_on_the_ring() {
         let ring: Ring =
             [(30, 3), (10, 1), (20, 2), (40, 1)].map(|(token, node)| (token, NodeId::new(node))).into_iter().collect();
-        let from = |place| ring.from(place).map(NodeId::number).collect::<Vec<_>>();
+        let from = |position| ring.from(position).map(NodeId::number).collect::<Vec<_>>();
         assert_eq!(
             [from(5), from(10), from(11), from(31), from(41)],
             [[1, 2, 3], [1, 2, 3], [2, 3, 1], [1, 2, 3], [1, 2, 3]]
@@ -138,9 +139,9 @@ mod tests {
     proptest! {
         #[test]
         fn a_walk_visits_each_node_once_and_removal_keeps_the_order(
-            seed: u32, nodes in 1u32..30, tokens in 1u32..20, place: u64, gone in 1u32..30
+            seed: u32, nodes in 1u32..30, tokens in 1u32..20, position: u64, gone in 1u32..30
         ) {
-            let walk = |ring: Ring| ring.from(place).collect::<Vec<_>>();
+            let walk = |ring: Ring| ring.from(position).collect::<Vec<_>>();
             let ring = Ring::random(seed, nodes, tokens);
             let all = walk(ring.clone());
             let mut sorted = all.clone();
@@ -165,8 +166,9 @@ mod tests {
         let max_share = |tokens| {
             let ring = Ring::random(1, 10, tokens);
             let mut keys = [0u32; 10];
-            (0..10_000)
-                .for_each(|key| keys[ring.from(place(&format!("key {key}"))).next().expect("ten nodes").index()] += 1);
+            (0..10_000).for_each(|key| {
+                keys[ring.from(position(&format!("key {key}"))).next().expect("ten nodes").index()] += 1
+            });
             *keys.iter().max().expect("ten nodes")
         };
         // The mean is 1,000 keys per node. The relative standard deviation is 1/√tokens from token placement and

@@ -16,10 +16,10 @@ pub const LUNCH: &str = crate::report::DEFAULT_KEY;
 ///
 /// The arguments come in pairs, as in `item pizza cart lunch`. `under` is the keyword that precedes the key.
 pub fn read<'a>(words: &'a [String], under: &str) -> Result<(Option<usize>, &'a str), Problem> {
-    let (mut item, mut place) = (None, LUNCH);
+    let (mut item, mut key) = (None, LUNCH);
     for pair in words.chunks(2) {
         match pair {
-            [word, name] if word == under => place = name,
+            [word, name] if word == under => key = name,
             [word, name] if word == "item" => {
                 let found = ITEMS.iter().position(|item| item == name);
                 let message =
@@ -33,12 +33,12 @@ pub fn read<'a>(words: &'a [String], under: &str) -> Result<(Option<usize>, &'a 
             }
         }
     }
-    Ok((item, place))
+    Ok((item, key))
 }
 
 /// Formats a bit mask of items as a comma-separated list, or as "nothing" if it is empty.
 pub fn list(items: Value) -> String {
-    let names: Vec<_> = (0..).zip(ITEMS).filter(|(place, _)| items >> place & 1 > 0).map(|(_, item)| item).collect();
+    let names: Vec<_> = (0..).zip(ITEMS).filter(|(index, _)| items >> index & 1 > 0).map(|(_, item)| item).collect();
     if names.is_empty() { "nothing".to_string() } else { names.join(", ") }
 }
 

@@ -10,8 +10,8 @@
 
 use super::cards::StoredRows;
 use super::hints::Hints;
-use super::merkle_tree::{Finding, INDEX_BYTES, MerkleTree, Shown, bucket_of};
-use super::ring::place;
+use super::merkle_tree::{Finding, INDEX_BYTES, MerkleTree, SentHashes, bucket_of};
+use super::ring::position;
 use super::siblings::Siblings;
 use super::{Merge, Stored};
 use crate::ids::NodeId;
@@ -33,7 +33,7 @@ pub type Shape = (u32, u32);
 #[derive(Clone, Debug)]
 pub enum Comparison<T = Siblings> {
     /// Hashes from one level of the sender's tree.
-    Hashes(Shown),
+    Hashes(SentHashes),
     /// The differing buckets, the sender's entries in them, and whether it requests the receiver's entries.
     Differing(Vec<u32>, Vec<Entry<T>>, bool),
 }
@@ -134,7 +134,7 @@ impl<T: Stored> Store<T> {
 
 /// Hashes a key to the 32-bit ID that it has in Merkle trees.
 fn number(key: &str) -> u32 {
-    (place(key) >> 32) as u32
+    (position(key) >> 32) as u32
 }
 
 impl<T: Merge> Comparison<T> {

@@ -6,7 +6,7 @@
 //! If a writer has several keys, each key has its own row, which holds the newest write to that key.
 
 use super::content::{Payload, Writer};
-use super::few::Few;
+use super::small_list::SmallList;
 use crate::dice::{mix, scale};
 use crate::fingerprint::Fingerprint;
 use crate::ids::{NodeId, Update};
@@ -22,9 +22,8 @@ pub const HEADER_BYTES: u32 = 4;
 pub const NAME_BYTES: u32 = 8;
 
 /// Returns the bytes on the wire of `count` updates, each with a value of `value_bytes`.
-#[doc(alias = "update_bytes")]
 #[inline]
-pub fn told_bytes(count: u32, value_bytes: u32) -> u32 {
+pub fn entry_bytes(count: u32, value_bytes: u32) -> u32 {
     count * (NAME_BYTES + value_bytes)
 }
 
@@ -41,32 +40,30 @@ pub const VALUE_BYTES: Knob = Knob {
 };
 
 /// An update with its payload, as carried in a message.
-#[doc(alias = "SentUpdate")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Told<V = ()> {
+pub struct UpdateEntry<V = ()> {
     /// The writer and version.
     pub update: Update,
     /// The payload.
-    pub says: V,
+    pub payload: V,
 }
 
-impl<V: Payload> Told<V> {
-    /// Returns a corrupted copy, with one bit of the version flipped. See [`Update::poisoned`].
-    #[doc(alias = "corrupted")]
-    pub fn poisoned(&self) -> Self {
-        Self { update: self.update.poisoned(), says: self.says.clone() }
+impl<V: Payload> UpdateEntry<V> {
+    /// Returns a corrupted copy, with one bit of the version flipped. See [`Update::corrupted`].
+    pub fn corrupted(&self) -> Self {
+        Self { update: self.update.corrupted(), payload: self.payload.clone() }
     }
 }
 
-impl From<Update> for Told {
+impl From<Update> for UpdateEntry {
     #[inline]
     fn from(update: Update) -> Self {
-        Self { update, says: () }
+        Self { update, payload: () }
     }
 }
 
 /// The list of updates in a message.
-pub type Updates<V = ()> = Few<Told<V>>;
+pub type Updates<V = ()> = SmallList<UpdateEntry<V>>;
 
 /// The number of keys per writer.
 ///
@@ -102,14 +99,14 @@ pub struct Row<T, V = ()> {
     /// Protocol-specific state for this row.
     pub mark: T,
     /// The payload.
-    pub says: V,
+    pub payload: V,
 }
 
 impl<T, V: Payload> Row<T, V> {
     /// Returns this row's update and payload, for sending in a message.
     #[inline]
-    pub fn told(&self) -> Told<V> {
-        Told { update: self.update, says: self.says.clone() }
+    pub fn entry(&self) -> UpdateEntry<V> {
+        UpdateEntry { update: self.update, payload: self.payload.clone() }
     }
 }
 
@@ -162,16 +159,16 @@ impl<T: Copy, V: Payload> Table<T, V> {
     ///
     /// Returns what it replaced, or `None` if it was not newer.
     #[inline]
-    pub fn take(&mut self, told: &Told<V>, keys: Keys, round: u32, mark: T) -> Option<Replaced<T, V>> {
-        let update = told.update;
+    pub fn take(&mut self, entry: &UpdateEntry<V>, keys: Keys, round: u32, mark: T) -> Option<Replaced<T, V>> {
+        let update = entry.update;
         match self.find(update.subject, keys.slot(update.version), keys) {
             Ok(index) if self.rows[index].update.version >= update.version => None,
             Ok(index) => {
-                let row = Row { update, round, mark, says: told.says.clone() };
+                let row = Row { update, round, mark, payload: entry.payload.clone() };
                 Some(Replaced(Some(std::mem::replace(&mut self.rows[index], row))))
             }
             Err(index) => {
-                self.rows.insert(index, Row { update, round, mark, says: told.says.clone() });
+                self.rows.insert(index, Row { update, round, mark, payload: entry.payload.clone() });
                 Some(Replaced(None))
             }
         }
@@ -181,15 +178,22 @@ impl<T: Copy, V: Payload> Table<T, V> {
     /// writes that `me` has made so far.
     ///
     /// Returns `None` if there is nothing to do under `rule`.
-    pub fn write(&self, rule: V::Rule, order: Order<'_>, me: NodeId, count: u32, now: Instant) -> Option<Told<V>> {
+    pub fn write(
+        &self,
+        rule: V::Rule,
+        order: Order<'_>,
+        me: NodeId,
+        count: u32,
+        now: Instant,
+    ) -> Option<UpdateEntry<V>> {
         if let Order::Tell(update) = order {
-            return Some(Told { update, says: V::plain(now) });
+            return Some(UpdateEntry { update, payload: V::plain(now) });
         }
         let (own, update) = (self.newest(me), self.next_write(me, count));
         let writer = Writer { node: me, version: update.version, now };
-        let all = self.rows.iter().map(|row| &row.says);
-        let says = V::write(rule, order, writer, own.map(|row| &row.says), all)?;
-        Some(Told { update, says })
+        let all = self.rows.iter().map(|row| &row.payload);
+        let payload = V::write(rule, order, writer, own.map(|row| &row.payload), all)?;
+        Some(UpdateEntry { update, payload })
     }
 
     /// Returns the ID of the next update that node `me` will write. `count` is the number of writes that `me` has made
@@ -200,16 +204,16 @@ impl<T: Copy, V: Payload> Table<T, V> {
 
     /// Removes the tombstones that are older than `grace`, and returns their rows.
     pub fn purge(&mut self, now: Instant, grace: Duration) -> Vec<Row<T, V>> {
-        let is_old = |row: &Row<T, V>| row.says.deleted_at().is_some_and(|at| now.since(at) > grace);
+        let is_old = |row: &Row<T, V>| row.payload.deleted_at().is_some_and(|at| now.since(at) > grace);
         let old = self.rows.iter().filter(|row| is_old(row)).cloned().collect();
         self.rows.retain(|row| !is_old(row));
         old
     }
 
-    /// Iterates over the rows, except those learned in the current synchronous round, `frozen_round`.
+    /// Iterates over the rows, except those learned in the current synchronous round, `sync_round`.
     #[inline]
-    pub fn all(&self, frozen_round: Option<u32>) -> impl Iterator<Item = &Row<T, V>> + Clone {
-        self.rows.iter().filter(move |row| frozen_round.is_none_or(|round| row.round < round))
+    pub fn all(&self, sync_round: Option<u32>) -> impl Iterator<Item = &Row<T, V>> + Clone {
+        self.rows.iter().filter(move |row| sync_round.is_none_or(|round| row.round < round))
     }
 
     /// Returns all rows, sorted by writer and key.
@@ -234,7 +238,7 @@ impl<T: Copy, V: Payload> Table<T, V> {
         for row in &self.rows {
             hasher.add(u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version));
             hasher.add(mark(&row.mark));
-            row.says.fingerprint(hasher);
+            row.payload.fingerprint(hasher);
         }
     }
 
@@ -265,8 +269,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn update(writer: u32, version: u32) -> Told {
-        Told::from(Update { subject: NodeId::new(writer), version })
+    fn update(writer: u32, version: u32) -> UpdateEntry {
+        UpdateEntry::from(Update { subject: NodeId::new(writer), version })
     }
 
     fn merged(updates: &[(u32, u32)], keys: Keys) -> Table<()> {

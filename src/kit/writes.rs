@@ -5,7 +5,7 @@
 
 use super::Value;
 use super::content::{self, Merged, Payload};
-use super::table::{Table, Told};
+use super::table::{Table, UpdateEntry};
 use crate::ids::{NodeId, Update};
 use std::collections::BTreeSet;
 
@@ -24,14 +24,14 @@ pub(crate) fn label(writer: u32, value: Value) -> String {
 }
 
 /// Returns the writer and the value of each element of `sum`, which is the merge of `told`. Only sets have elements.
-pub(crate) fn elements<V: Payload>(sum: &Merged, told: &[Told<V>]) -> BTreeSet<(u32, Value)> {
+pub(crate) fn elements<V: Payload>(sum: &Merged, entry: &[UpdateEntry<V>]) -> BTreeSet<(u32, Value)> {
     if let Merged::OrSet(set) = sum {
         return set.additions().collect();
     }
     let mut elements = BTreeSet::new();
-    for Told { update, says } in told {
+    for UpdateEntry { update, payload } in entry {
         // In a union, each update holds only its own writer's elements.
-        if let Some(Merged::Union(set)) = says.merged() {
+        if let Some(Merged::Union(set)) = payload.merged() {
             elements.extend(set.iter().map(|value| (update.subject.number(), value)));
         }
     }
@@ -40,9 +40,9 @@ pub(crate) fn elements<V: Payload>(sum: &Merged, told: &[Told<V>]) -> BTreeSet<(
 
 /// Returns a table's merged value as text, or `None` if there is no merge rule or no write.
 pub(crate) fn value_text<T: Copy, V: Payload>(table: &Table<T, V>) -> Option<String> {
-    let sum = content::sum(table.rows().iter().map(|row| &row.says))?;
-    let told = Vec::from_iter(table.rows().iter().map(|row| row.told()));
-    let labels = Vec::from_iter(elements(&sum, &told).into_iter().map(|(writer, value)| label(writer, value)));
+    let sum = content::sum(table.rows().iter().map(|row| &row.payload))?;
+    let entry = Vec::from_iter(table.rows().iter().map(|row| row.entry()));
+    let labels = Vec::from_iter(elements(&sum, &entry).into_iter().map(|(writer, value)| label(writer, value)));
     Some(match &sum {
         Merged::Union(_) => format!("{{{}}}", labels.join(" ")),
         Merged::OrSet(set) => format!("{{{}}} seen {}", labels.join(" "), set.seen()),

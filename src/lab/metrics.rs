@@ -164,7 +164,7 @@ pub const METRICS: &[Metric] = &[
         "Time from a write until the last node that it reaches receives it (t_last in Demers et al.).",
         |r| {
             let heard = r.tally.updates().iter().filter(|entry| entry.heard > 0);
-            heard.map(|entry| entry.last.since(entry.born)).max().map(|delay| r.to_delay_unit(delay.micros()))
+            heard.map(|entry| entry.last.since(entry.written_at)).max().map(|delay| r.to_delay_unit(delay.micros()))
         },
     ),
     metric(
@@ -173,7 +173,7 @@ pub const METRICS: &[Metric] = &[
         Unit::Delay,
         "Time until every live node has every update. Empty if the cluster did not converge.",
         |r| {
-            let spans = r.tally.updates().iter().map(|entry| (entry.complete, entry.complete.since(entry.born)));
+            let spans = r.tally.updates().iter().map(|entry| (entry.complete, entry.complete.since(entry.written_at)));
             spans
                 .max()
                 .filter(|(complete, _)| *complete != Instant::NEVER)

@@ -16,7 +16,7 @@ pub mod what_if;
 
 use crate::sim::query::{Ending, Until};
 #[cfg(feature = "cli")]
-pub(crate) use trials::sprint;
+pub(crate) use trials::fast_path;
 pub use trials::{drive, finish, trials};
 
 use crate::protocol::Protocol;

@@ -50,14 +50,14 @@ impl Summary {
 }
 
 fn quantile(sorted: &[f64], share: f64) -> f64 {
-    let place = share * (sorted.len() - 1) as f64;
-    let below = sorted[place as usize];
+    let position = share * (sorted.len() - 1) as f64;
+    let below = sorted[position as usize];
     // Interpolating would give NaN next to an unfinished run.
-    if place.fract() == 0.0 || below.is_infinite() {
+    if position.fract() == 0.0 || below.is_infinite() {
         return below;
     }
-    let above = sorted[place as usize + 1];
-    below + (above - below) * place.fract()
+    let above = sorted[position as usize + 1];
+    below + (above - below) * position.fract()
 }
 
 #[cfg(test)]

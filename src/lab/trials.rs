@@ -5,7 +5,7 @@ use super::{Digest, Outcome, Plan};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 #[cfg(not(target_arch = "wasm32"))]
-pub(super) use crate::observe::Bare as TrialObserver;
+pub(super) use crate::observe::NoopObserver as TrialObserver;
 use crate::sim::query::predicates::is_reviving;
 use crate::sim::query::{Ending, Until, ending, has_reached_neighbors, may_miss_nodes};
 // The browser build reuses the recorder as its observer. Another observer type would compile a second simulator for
@@ -13,7 +13,7 @@ use crate::sim::query::{Ending, Until, ending, has_reached_neighbors, may_miss_n
 #[cfg(target_arch = "wasm32")]
 pub(super) use crate::observe::recorder::Recorder as TrialObserver;
 use crate::observe::{Observer, Tally};
-use crate::protocol::{Course, NodeId, Protocol, Sprint};
+use crate::protocol::{FastPath, NodeId, Protocol, RunLimits};
 use crate::settings::Settings;
 use crate::sim::command::{Command, Selection, Timed};
 use crate::sim::{Simulation, interval};
@@ -33,7 +33,7 @@ pub fn trials<P: Protocol>(
     report: &mut dyn FnMut(u32, Outcome),
 ) -> Result<(), Problem> {
     let plan = plan.of::<P>(settings, commands);
-    if let Some(mut shortcut) = FastPath::new::<P>(settings, commands, plan) {
+    if let Some(mut shortcut) = FastPathRunner::new::<P>(settings, commands, plan) {
         seeds.for_each(|seed| report(seed, shortcut.run(seed)));
         return Ok(());
     }
@@ -49,8 +49,8 @@ pub fn trials<P: Protocol>(
 
 /// Makes one run on the protocol's fast path, if it has one for these settings and commands.
 #[cfg(feature = "cli")]
-pub(crate) fn sprint<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<(Outcome, Tally)> {
-    let mut shortcut = FastPath::new::<P>(settings, commands, plan)?;
+pub(crate) fn fast_path<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<(Outcome, Tally)> {
+    let mut shortcut = FastPathRunner::new::<P>(settings, commands, plan)?;
     Some((shortcut.run(settings.seed), shortcut.tally))
 }
 
@@ -89,7 +89,7 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
                 return ending;
             }
         }
-        if !run.happen(latest) {
+        if !run.run_next(latest) {
             run.advance(latest, u64::MAX);
             return if matches!(until, Until::Time(_)) { Ending::Time } else { Ending::Cap };
         }
@@ -103,16 +103,16 @@ fn fingerprint(tally: &Tally) -> Fingerprint {
 }
 
 /// Runs a protocol's fast path, which applies if the only command injects one update at time zero.
-struct FastPath {
-    sprint: Box<dyn Sprint>,
+struct FastPathRunner {
+    fast_path: Box<dyn FastPath>,
     writer: NodeId,
-    course: Course,
+    course: RunLimits,
     scale: Scale,
     digest: Digest,
     tally: Tally,
 }
 
-impl FastPath {
+impl FastPathRunner {
     fn new<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<Self> {
         let until = plan.until.unwrap_or(Until::All);
         if cfg!(no_shortcuts) || matches!(until, Until::Quiet | Until::Detected) {
@@ -120,8 +120,11 @@ impl FastPath {
         }
         Some(Self {
             writer: only_writer(commands)?,
-            sprint: P::sprint(settings)?,
-            course: Course { latest: plan.latest(until, interval(settings)), ends_when_all_know: until == Until::All },
+            fast_path: P::fast_path(settings)?,
+            course: RunLimits {
+                latest: plan.latest(until, interval(settings)),
+                ends_when_all_know: until == Until::All,
+            },
             scale: Scale::new(settings),
             digest: plan.digest,
             tally: Tally::new(settings.nodes),
@@ -129,8 +132,8 @@ impl FastPath {
     }
 
     fn run(&mut self, seed: u32) -> Outcome {
-        let total = self.sprint.run(seed, self.writer, self.course);
-        self.tally.take_sprint(&total);
+        let total = self.fast_path.run(seed, self.writer, self.course);
+        self.tally.add_fast_path_result(&total);
         let at = total.at;
         let ending = match (self.course.ends_when_all_know, self.tally.all_know()) {
             (true, true) => Ending::All,
@@ -150,7 +153,7 @@ impl FastPath {
         let mut hasher = Fingerprint::default();
         hasher.add(at.micros());
         self.tally.fingerprint(&mut hasher);
-        self.sprint.fingerprint(&mut hasher);
+        self.fast_path.fingerprint(&mut hasher);
         hasher.value()
     }
 }

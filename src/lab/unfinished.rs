@@ -5,7 +5,7 @@
 
 use super::metrics::{METRICS, Values};
 use super::what_if::{Model, outages};
-use crate::sim::command::{Command, LONGEST_ROLL, Selection};
+use crate::sim::command::{Command, MAX_ROLLING_DELAY, Selection};
 use crate::time::Instant;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -98,12 +98,12 @@ impl Ranking {
             commands.retain(|timed| !matches!(timed.command, Command::Restart(..)));
             for timed in &mut commands {
                 if let Command::Rolling(rolling) = &mut timed.command {
-                    rolling.down = LONGEST_ROLL;
+                    rolling.down = MAX_ROLLING_DELAY;
                 }
             }
             let Ok(mut run) = model.start_with(model.settings.seed, commands) else { return false };
             let deadline = self.stages.last().map_or(Instant::ZERO, |stage| stage.at) + model.time_scale();
-            while run.tally().outage.suspected.or(run.tally().outage.failed).is_none() && run.happen(deadline) {}
+            while run.tally().outage.suspected.or(run.tally().outage.failed).is_none() && run.run_next(deadline) {}
             run.tally().outage.suspected.is_some()
         })
     }
@@ -150,17 +150,17 @@ fn stages(model: &Model, is_leave_staged: bool) -> Vec<Stage> {
                 is_crash = true;
                 has_unnamed_victims = true;
             }
-            Command::Own(own) if own.deed == "leave" => {
+            Command::Custom(custom) if custom.deed == "leave" => {
                 let leavers = if is_leave_staged { &mut staged } else { &mut departed };
-                leavers.extend(numbers(&own.nodes));
+                leavers.extend(numbers(&custom.nodes));
                 continue;
             }
-            Command::Own(own) if own.deed == "commit" => {
+            Command::Custom(custom) if custom.deed == "commit" => {
                 departed.append(&mut staged);
                 continue;
             }
-            Command::Own(own) if own.deed == "join" => {
-                departed.retain(|node| !may_select(&own.nodes, *node));
+            Command::Custom(custom) if custom.deed == "join" => {
+                departed.retain(|node| !may_select(&custom.nodes, *node));
                 continue;
             }
             Command::Restart(nodes @ Selection::Numbers(_), _) => {

@@ -4,7 +4,7 @@
 //! closes as soon as any node marks the accused alive again. Further accusations, first-hand or by gossip, do not open
 //! a second case while one is open.
 
-use super::Occasion;
+use super::NodeEvent;
 use crate::protocol::{Belief, NodeId};
 use crate::time::Instant;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,8 +29,7 @@ pub struct Case {
     /// Whether the accusation was false: the accused node was running when it was first accused.
     pub falsely: bool,
     /// The first node whose own failure detector declared the accused dead, and when it did.
-    #[doc(alias = "declared dead")]
-    pub condemned: Option<(NodeId, Instant)>,
+    pub declared_dead: Option<(NodeId, Instant)>,
     /// When any node first marked the accused node alive again, which ends the episode. `None` until then.
     pub closed: Option<Instant>,
 }
@@ -45,19 +44,26 @@ impl Accusations {
     /// suspicion ([`Case`]) for `subject`.
     ///
     /// `source` is the node that reported the status, or [`NodeId::NOBODY`] if `node` detected it itself.
-    pub fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> bool {
+    pub fn on_status_change(
+        &mut self,
+        at: Instant,
+        node: NodeId,
+        subject: NodeId,
+        belief: Belief,
+        source: NodeId,
+    ) -> bool {
         let found_out = source == NodeId::NOBODY && matches!(belief, Belief::Suspect | Belief::Dead);
         if !found_out && belief != Belief::Alive {
             return false;
         }
         let open = self.cases.get_mut(&subject).filter(|case| case.closed.is_none());
-        let condemned = (belief == Belief::Dead).then_some((node, at));
+        let declared_dead = (belief == Belief::Dead).then_some((node, at));
         match open {
             Some(case) if belief == Belief::Alive => case.closed = Some(at),
-            Some(case) if found_out => case.condemned = case.condemned.or(condemned),
+            Some(case) if found_out => case.declared_dead = case.declared_dead.or(declared_dead),
             None if found_out => {
                 let falsely = !self.down.contains(&subject);
-                let case = Case { accuser: node, at, verdict: belief, falsely, condemned, closed: None };
+                let case = Case { accuser: node, at, verdict: belief, falsely, declared_dead, closed: None };
                 self.cases.insert(subject, case);
                 return true;
             }
@@ -67,16 +73,15 @@ impl Accusations {
     }
 
     /// Records a node event, to track which nodes are really down and so which accusations are false.
-    #[doc(alias = "on_node_event")]
-    pub fn befell(&mut self, node: NodeId, occasion: &Occasion) {
-        match occasion {
-            Occasion::Killed | Occasion::Failed(_) | Occasion::Left => self.down.insert(node),
-            Occasion::Restarted | Occasion::Wiped | Occasion::Joined(_) => self.down.remove(&node),
-            Occasion::Said(_)
-            | Occasion::Forgot(_)
-            | Occasion::Serves(_)
-            | Occasion::Asked(_)
-            | Occasion::TookOver { .. } => false,
+    pub fn on_node_event(&mut self, node: NodeId, node_event: &NodeEvent) {
+        match node_event {
+            NodeEvent::Killed | NodeEvent::Failed(_) | NodeEvent::Left => self.down.insert(node),
+            NodeEvent::Restarted | NodeEvent::Wiped | NodeEvent::Joined(_) => self.down.remove(&node),
+            NodeEvent::Replied(_)
+            | NodeEvent::Forgot(_)
+            | NodeEvent::Serves(_)
+            | NodeEvent::Asked(_)
+            | NodeEvent::TookOver { .. } => false,
         };
     }
 
@@ -96,7 +101,7 @@ mod tests {
         let node = NodeId::new;
         let mut tell = |second: u64, by: u32, belief, source: u32| {
             let at = Instant::from_micros(second * 1_000_000);
-            accusations.believed(at, node(by), node(9), belief, node(source))
+            accusations.on_status_change(at, node(by), node(9), belief, node(source))
         };
         assert!(!tell(1, 2, Belief::Suspect, 3), "it was only told");
         assert!(tell(2, 3, Belief::Suspect, 0), "the first to find out");
@@ -106,11 +111,11 @@ mod tests {
         assert!(!tell(7, 5, Belief::Suspect, 3), "old news on its way");
         let case = accusations.cases()[&node(9)];
         assert_eq!((case.accuser, case.falsely), (node(3), true));
-        assert_eq!(case.condemned.map(|(by, _)| by), Some(node(4)));
+        assert_eq!(case.declared_dead.map(|(by, _)| by), Some(node(4)));
         assert_eq!(case.closed, Some(Instant::from_micros(6_000_000)));
 
-        accusations.befell(node(9), &Occasion::Killed);
-        assert!(accusations.believed(Instant::ZERO, node(5), node(9), Belief::Dead, node(0)), "a new case");
+        accusations.on_node_event(node(9), &NodeEvent::Killed);
+        assert!(accusations.on_status_change(Instant::ZERO, node(5), node(9), Belief::Dead, node(0)), "a new case");
         assert!(!accusations.cases()[&node(9)].falsely);
     }
 }

@@ -155,7 +155,7 @@ impl Detection {
     /// The simulator reports a crashed `subject` here only if the protocol keeps no status counts (census). Each `Dead`
     /// status then counts as one more node that has detected the crash.
     #[inline]
-    pub fn believed(&mut self, subject: NodeId, belief: Belief, is_up: bool, up: u32, now: Instant) {
+    pub fn on_status_change(&mut self, subject: NodeId, belief: Belief, is_up: bool, up: u32, now: Instant) {
         self.false_suspicions += u64::from(belief == Belief::Suspect && is_up);
         if belief != Belief::Dead {
             return;
@@ -212,7 +212,7 @@ mod tests {
         for (at, belief) in
             [(11, Belief::Suspect), (12, Belief::Dead), (13, Belief::Dead), (14, Belief::Dead), (20, Belief::Dead)]
         {
-            detection.believed(victim, belief, false, 4, second(at));
+            detection.on_status_change(victim, belief, false, 4, second(at));
         }
         let crash = detection.crashes()[0];
         assert_eq!(crash.first, Some(Duration::from_secs(2)));
@@ -226,10 +226,10 @@ mod tests {
     fn declaring_a_running_node_dead_is_a_false_positive() {
         let mut detection = Detection::default();
         for _ in 0..3 {
-            detection.believed(NodeId::new(5), Belief::Dead, true, 4, Instant::ZERO);
+            detection.on_status_change(NodeId::new(5), Belief::Dead, true, 4, Instant::ZERO);
         }
         assert_eq!((detection.false_positives, detection.falsely_accused()), (3, 1));
-        detection.believed(NodeId::new(5), Belief::Suspect, true, 4, Instant::ZERO);
+        detection.on_status_change(NodeId::new(5), Belief::Suspect, true, 4, Instant::ZERO);
         assert_eq!((detection.false_positives, detection.false_suspicions), (3, 1));
     }
 }

@@ -13,7 +13,7 @@ pub(crate) struct Follower {
     pub node: NodeId,
     /// How many times the node had stopped as of its last handler call. If that changes, its position in every listing
     /// is reset.
-    pub life: u16,
+    pub process_epoch: u16,
     /// The event that will trigger the next handler call. Set only if the tracer cannot determine it, as for a deferred
     /// message part.
     pub next_input: Option<Input>,
@@ -67,15 +67,15 @@ pub(crate) fn visible(lines: &'static [Line], settings: &Settings) -> Vec<(usize
 }
 
 impl Follower {
-    pub fn new(node: NodeId, life: u16, listings: &[Listing]) -> Box<Self> {
+    pub fn new(node: NodeId, process_epoch: u16, listings: &[Listing]) -> Box<Self> {
         let cursors = listings.iter().map(|listing| Cursor::new(listing.lines)).collect();
-        Box::new(Self { node, life, next_input: None, marks: Vec::new(), cursors })
+        Box::new(Self { node, process_epoch, next_input: None, marks: Vec::new(), cursors })
     }
 
     /// Updates the node's position in every listing after it has run a handler call.
     #[cold]
-    pub fn called(&mut self, at: Instant, life: u16, call: &Call, settings: &Settings, name: Namer<'_>) {
-        if life != std::mem::replace(&mut self.life, life) {
+    pub fn called(&mut self, at: Instant, process_epoch: u16, call: &Call, settings: &Settings, name: Namer<'_>) {
+        if process_epoch != std::mem::replace(&mut self.process_epoch, process_epoch) {
             self.cursors.iter_mut().for_each(|cursor| *cursor = Cursor::new(cursor.lines));
         }
         self.cursors.iter_mut().for_each(|cursor| cursor.follow(at, call, settings, name));

@@ -34,7 +34,7 @@ impl Outage {
     }
 
     /// Records that a running node assigned the status `belief` to a crashed node.
-    pub fn believed(&mut self, belief: Belief, now: Instant) {
+    pub fn on_status_change(&mut self, belief: Belief, now: Instant) {
         let after = self.crash.map(|crash| now.since(crash));
         match belief {
             Belief::Suspect => self.suspected = self.suspected.or(after),

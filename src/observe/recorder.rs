@@ -3,8 +3,8 @@
 use super::accusations::Accusations;
 use super::flights::{Attempt, Flight, Flights};
 use super::series::{Sample, Series, spread};
-use super::{Fate, Observer, Occasion, Tally};
-use crate::protocol::{Belief, Effectiveness, Means, NodeId, Update};
+use super::{Fate, NodeEvent, Observer, Tally};
+use crate::protocol::{Belief, DeliveryResult, Means, NodeId, Update};
 use crate::time::{Duration, Instant};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -25,7 +25,7 @@ pub struct Recorder {
     /// The update whose spread the page displays: `watch` if set, or else the latest. Cached because it is read for
     /// every message.
     watched: Option<Update>,
-    stories: VecDeque<Story>,
+    stories: VecDeque<UpdateSpread>,
     flights: Flights,
     /// The number of messages sent so far, by kind.
     kinds: Vec<u64>,
@@ -36,7 +36,7 @@ pub struct Recorder {
     loads: Vec<Load>,
     /// Redundant messages whose delivery the simulator skipped, and that have yet to be added to their receivers'
     /// traffic. The first list arrives by the next sample, and the second after it.
-    skipped: [Vec<Heard>; 2],
+    skipped: [Vec<Received>; 2],
     /// The next time at which the recorder has work to do: taking a sample, or counting a message in `skipped`.
     next_look: Instant,
     /// The bytes that each node has sent since the last sample. Kept apart from `loads`, because this is written when a
@@ -62,9 +62,8 @@ pub struct Recorder {
 }
 
 /// The record of how one update spread. Each vector is indexed by node.
-#[doc(alias = "update spread")]
 #[derive(Clone, Debug)]
-pub struct Story {
+pub struct UpdateSpread {
     /// The update that this record describes.
     pub update: Update,
     /// When each node first learned the update, or [`Instant::NEVER`] if it has not.
@@ -93,7 +92,7 @@ struct Load {
 }
 
 /// A received message: its receiver, its size in bytes, and whether it carries the update that the page displays.
-type Heard = (NodeId, u32, bool);
+type Received = (NodeId, u32, bool);
 
 /// A line of the log.
 #[derive(Clone, Debug, PartialEq)]
@@ -115,13 +114,13 @@ pub enum Event {
     /// The node wrote or learned an update.
     Learned(Update, Means),
     /// A message of this kind was delivered or failed.
-    Message(u8, Fate, Effectiveness),
+    Message(u8, Fate, DeliveryResult),
     /// The node assigned this status to the line's peer. The `NodeId` is the node that reported the status, if any.
     Believed(Belief, NodeId),
     /// The node was the first to suspect the line's peer or declare it dead, based on its own failure detector.
     Accused(Belief),
     /// A node event occurred, such as a crash or a restart.
-    Befell(Occasion),
+    Node(NodeEvent),
     /// The user or the scenario gave this command.
     ///
     /// If the line has a node, the command is waiting for that paused node. If the line's peer is that same node, the
@@ -131,9 +130,9 @@ pub enum Event {
 
 impl Recorder {
     /// Returns the record of how the watched update spread. See [`watch`](Self::watch).
-    pub fn watched_story(&self) -> Option<&Story> {
+    pub fn watched_spread(&self) -> Option<&UpdateSpread> {
         let watched = self.watched?;
-        self.stories.iter().find(|story| story.update == watched)
+        self.stories.iter().find(|spread| spread.update == watched)
     }
 
     /// Selects the watched update, whose spread the page shows. `None` always selects the latest update.
@@ -143,7 +142,7 @@ impl Recorder {
     }
 
     fn set_watched(&mut self) {
-        self.watched = self.watch.or_else(|| self.stories.back().map(|story| story.update));
+        self.watched = self.watch.or_else(|| self.stories.back().map(|spread| spread.update));
     }
 
     /// Returns the messages that are in flight or ended at or after `since`, in the order sent.
@@ -202,8 +201,8 @@ impl Recorder {
 
     /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
-        let story = size_of::<Instant>() + size_of::<NodeId>() + 2 + 1;
-        self.stories.len() * story * self.nodes as usize
+        let spread = size_of::<Instant>() + size_of::<NodeId>() + 2 + 1;
+        self.stories.len() * spread * self.nodes as usize
             + self.flights.size()
             + self.log.len() * size_of::<Line>()
             + self.loads.len() * (size_of::<Load>() + size_of::<u32>())
@@ -214,22 +213,22 @@ impl Recorder {
             + self.accusations.size()
     }
 
-    fn story_in_view(&mut self) -> Option<&mut Story> {
+    fn story_in_view(&mut self) -> Option<&mut UpdateSpread> {
         match self.watch {
             None => self.stories.back_mut(),
-            Some(watched) => self.stories.iter_mut().find(|story| story.update == watched),
+            Some(watched) => self.stories.iter_mut().find(|spread| spread.update == watched),
         }
     }
 
     /// Counts `messages` as received. The loops are kept short so that the cache misses of many counters overlap.
     #[inline(always)]
-    fn hear(&mut self, messages: &[Heard]) {
+    fn receive(&mut self, messages: &[Received]) {
         let loads = &mut self.loads[..];
         for (to, bytes, _) in messages {
             let load = &mut loads[to.index()];
             *load = Load { messages: load.messages + 1, bytes: load.bytes.saturating_add(*bytes) };
         }
-        let Some(times) = self.story_in_view().map(|story| &mut story.times[..]) else { return };
+        let Some(times) = self.story_in_view().map(|spread| &mut spread.times[..]) else { return };
         for (to, ..) in messages.iter().filter(|(.., carries)| *carries) {
             times[to.index()] = times[to.index()].saturating_add(1);
         }
@@ -241,7 +240,7 @@ impl Recorder {
     fn catch_up(&mut self, now: Instant, tally: &Tally, waiting: &dyn Fn() -> usize) {
         loop {
             let mut heard = std::mem::take(&mut self.skipped[0]);
-            self.hear(&heard);
+            self.receive(&heard);
             heard.clear();
             self.skipped[0] = heard;
             if now <= self.next_sample {
@@ -310,7 +309,7 @@ impl Recorder {
     }
 }
 
-impl Story {
+impl UpdateSpread {
     fn new(update: Update, nodes: u32) -> Self {
         let nodes = nodes as usize;
         Self {
@@ -359,7 +358,7 @@ impl Observer for Recorder {
         self.count_sent(flight.from, flight.kind, flight.bytes, true);
         // A message that will not arrive has no later event, so log it when it is sent.
         if flight.fate != Fate::Arrives && self.nodes <= MAX_FULL_LOG_NODES {
-            let event = Event::Message(flight.kind, flight.fate, Effectiveness::default());
+            let event = Event::Message(flight.kind, flight.fate, DeliveryResult::default());
             self.push_line(flight.sent, flight.to, flight.from, event);
         }
         self.flights.push(*flight)
@@ -369,7 +368,7 @@ impl Observer for Recorder {
         self.count_sent(flight.from, flight.kind, flight.bytes, attempt.resends == 0);
         // `Fate::Down` is logged later, when the sender learns that the receiver is down.
         if matches!(flight.fate, Fate::Lost | Fate::Cut) && self.nodes <= MAX_FULL_LOG_NODES {
-            let effect = if flight.fate == Fate::Cut { Effectiveness::WAITS } else { Effectiveness::default() };
+            let effect = if flight.fate == Fate::Cut { DeliveryResult::WAITS } else { DeliveryResult::default() };
             self.push_line(flight.sent, flight.to, flight.from, Event::Message(flight.kind, flight.fate, effect));
         }
         let number = self.flights.push(*flight);
@@ -380,7 +379,7 @@ impl Observer for Recorder {
     fn abandoned(&mut self, end: &Flight, was_attempted: bool) {
         self.count_sent(end.from, end.kind, 0, !was_attempted);
         if self.nodes <= MAX_FULL_LOG_NODES {
-            self.push_line(end.sent, end.to, end.from, Event::Message(end.kind, end.fate, Effectiveness::CLOSED));
+            self.push_line(end.sent, end.to, end.from, Event::Message(end.kind, end.fate, DeliveryResult::CLOSED));
         }
     }
 
@@ -402,10 +401,10 @@ impl Observer for Recorder {
     }
 
     #[inline(always)]
-    fn ended(&mut self, number: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {
+    fn ended(&mut self, number: u32, at: Instant, to: NodeId, fate: Fate, effect: DeliveryResult) {
         let Some((from, bytes, kind, carries)) = self.flights.end(number, fate, effect) else { return };
         if fate == Fate::Arrives {
-            self.hear(&[(to, bytes, carries)]);
+            self.receive(&[(to, bytes, carries)]);
         }
         if self.nodes <= MAX_FULL_LOG_NODES {
             self.push_line(at, to, from, Event::Message(kind, fate, effect));
@@ -419,14 +418,14 @@ impl Observer for Recorder {
                 at,
                 flight.to,
                 flight.from,
-                Event::Message(flight.kind, Fate::Lost, Effectiveness::default()),
+                Event::Message(flight.kind, Fate::Lost, DeliveryResult::default()),
             );
         }
     }
 
     #[inline(always)]
-    fn sent_in_vain(&mut self, mut flight: Flight) {
-        flight.end(Fate::Arrives, Effectiveness::REDUNDANT);
+    fn on_skipped_send(&mut self, mut flight: Flight) {
+        flight.end(Fate::Arrives, DeliveryResult::REDUNDANT);
         self.sent(&flight);
         let heard = (flight.to, flight.bytes, flight.carries());
         if flight.arrives > self.next_sample {
@@ -440,7 +439,7 @@ impl Observer for Recorder {
     /// Lets the simulator skip the delivery of redundant messages only in large clusters. Small clusters log every
     /// message, and the log must stay in order.
     #[inline(always)]
-    fn foresight(&self) -> Instant {
+    fn skip_deadline(&self) -> Instant {
         if self.nodes > MAX_FULL_LOG_NODES { self.next_sample + self.period } else { Instant::ZERO }
     }
 
@@ -449,7 +448,7 @@ impl Observer for Recorder {
             if self.stories.len() == MAX_STORIES {
                 self.stories.pop_front();
             }
-            self.stories.push_back(Story::new(update, self.nodes));
+            self.stories.push_back(UpdateSpread::new(update, self.nodes));
             self.set_watched();
             self.restarts.clear();
         }
@@ -458,15 +457,15 @@ impl Observer for Recorder {
         {
             restart.learned = Some((at, means));
         }
-        let newer = |story: &&mut Story| {
-            let Update { subject, version } = story.update;
+        let newer = |spread: &&mut UpdateSpread| {
+            let Update { subject, version } = spread.update;
             subject == update.subject && held < version && version <= update.version
         };
-        for story in self.stories.iter_mut().filter(newer) {
-            if story.heard[node.index()] == Instant::NEVER {
-                story.heard[node.index()] = at;
-                story.parent[node.index()] = from;
-                story.repaired[node.index()] = means == Means::Repair;
+        for spread in self.stories.iter_mut().filter(newer) {
+            if spread.heard[node.index()] == Instant::NEVER {
+                spread.heard[node.index()] = at;
+                spread.parent[node.index()] = from;
+                spread.repaired[node.index()] = means == Means::Repair;
             }
         }
         if means == Means::Own || self.nodes <= MAX_FULL_LOG_NODES {
@@ -474,12 +473,12 @@ impl Observer for Recorder {
         }
     }
 
-    fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
+    fn on_status_change(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
         if self.last_verdicts.len() <= subject.index() {
             self.last_verdicts.resize(subject.index() + 1, Instant::NEVER);
         }
         self.last_verdicts[subject.index()] = at;
-        if self.accusations.believed(at, node, subject, belief, source) {
+        if self.accusations.on_status_change(at, node, subject, belief, source) {
             self.push_line(at, node, subject, Event::Accused(belief));
         } else if self.nodes <= MAX_FULL_LOG_NODES || source == NodeId::NOBODY && self.is_among_first(subject, belief) {
             // A large cluster logs only the first few nodes to detect a change, since the rest would flood the log.
@@ -487,33 +486,33 @@ impl Observer for Recorder {
         }
     }
 
-    fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
-        self.accusations.befell(node, &occasion);
-        if matches!(occasion, Occasion::Restarted | Occasion::Wiped) {
+    fn on_node_event(&mut self, at: Instant, node: NodeId, node_event: NodeEvent) {
+        self.accusations.on_node_event(node, &node_event);
+        if matches!(node_event, NodeEvent::Restarted | NodeEvent::Wiped) {
             self.restarts.insert(node, Restart { at, learned: None });
         }
-        match occasion {
-            Occasion::Left => _ = self.departed.insert(node),
-            Occasion::Joined(_) | Occasion::Restarted | Occasion::Wiped => _ = self.departed.remove(&node),
+        match node_event {
+            NodeEvent::Left => _ = self.departed.insert(node),
+            NodeEvent::Joined(_) | NodeEvent::Restarted | NodeEvent::Wiped => _ = self.departed.remove(&node),
             _ => {}
         }
-        self.push_line(at, node, NodeId::NOBODY, Event::Befell(occasion));
+        self.push_line(at, node, NodeId::NOBODY, Event::Node(node_event));
     }
 
     fn node_added(&mut self) {
         self.nodes += 1;
         self.loads.push(Load::default());
         self.sent.push(0);
-        for story in &mut self.stories {
-            story.heard.push(Instant::NEVER);
-            story.parent.push(NodeId::NOBODY);
-            story.times.push(0);
-            story.repaired.push(false);
+        for spread in &mut self.stories {
+            spread.heard.push(Instant::NEVER);
+            spread.parent.push(NodeId::NOBODY);
+            spread.times.push(0);
+            spread.repaired.push(false);
         }
     }
 
     fn command_refused(&mut self, at: Instant, reason: &str) {
-        self.push_line(at, NodeId::NOBODY, NodeId::NOBODY, Event::Befell(Occasion::Said(reason.into())));
+        self.push_line(at, NodeId::NOBODY, NodeId::NOBODY, Event::Node(NodeEvent::Replied(reason.into())));
     }
 
     fn commanded(&mut self, at: Instant, text: String) {
@@ -529,9 +528,9 @@ impl Observer for Recorder {
     }
 
     #[inline(always)]
-    fn look(&self, node: NodeId, flight: Option<u32>) -> u32 {
+    fn prefetch(&self, node: NodeId, flight: Option<u32>) -> u32 {
         let Some(flight) = flight.and_then(|number| self.flights.look(number)) else { return self.sent[node.index()] };
-        let times = self.stories.back().map_or(0, |story| u32::from(story.times[node.index()]));
+        let times = self.stories.back().map_or(0, |spread| u32::from(spread.times[node.index()]));
         times ^ self.loads[node.index()].messages ^ flight.bytes
     }
 
@@ -571,7 +570,7 @@ mod tests {
             let at = Instant::from_micros(second * 1_000_000 + 500_000);
             recorder.clock(at, &Tally::new(3), || 0);
             let flight = recorder.sent(&flight(at, 70));
-            recorder.ended(flight, at, to, Fate::Arrives, Effectiveness::default());
+            recorder.ended(flight, at, to, Fate::Arrives, DeliveryResult::default());
         }
         recorder
     }
@@ -599,8 +598,8 @@ mod tests {
         recorder.watch(Some(written[0]));
         let at = Instant::ZERO;
         let flight = recorder.sent(&flight(at, 1));
-        recorder.ended(flight, at, to, Fate::Arrives, Effectiveness::default());
-        assert_eq!(recorder.stories.iter().map(|story| story.times[1]).collect::<Vec<_>>(), [1, 0]);
+        recorder.ended(flight, at, to, Fate::Arrives, DeliveryResult::default());
+        assert_eq!(recorder.stories.iter().map(|spread| spread.times[1]).collect::<Vec<_>>(), [1, 0]);
     }
 
     #[test]
@@ -628,7 +627,7 @@ mod tests {
         let mut recorder = Recorder::new(500, Duration::from_secs(1));
         for belief in [Belief::Suspect, Belief::Dead] {
             for finder in (2..=500).map(NodeId::new) {
-                recorder.believed(Instant::ZERO, finder, NodeId::new(1), belief, NodeId::NOBODY);
+                recorder.on_status_change(Instant::ZERO, finder, NodeId::new(1), belief, NodeId::NOBODY);
             }
         }
         assert_eq!(recorder.log(0).1.map(|line| line.node.number()).collect::<Vec<_>>(), [2, 3, 4, 5, 2, 3, 4]);
@@ -638,7 +637,7 @@ mod tests {
     fn the_log_forgets_its_oldest_lines_and_keeps_their_numbers() {
         let mut recorder = Recorder::new(1, Duration::from_secs(1));
         for _ in 0..MAX_LOG_LINES + 10 {
-            recorder.befell(Instant::ZERO, NodeId::new(1), Occasion::Killed);
+            recorder.on_node_event(Instant::ZERO, NodeId::new(1), NodeEvent::Killed);
         }
         assert_eq!(recorder.log(0).0, 10);
         assert_eq!(recorder.log(MAX_LOG_LINES as u64).1.count(), 10);

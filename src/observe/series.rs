@@ -167,7 +167,7 @@ impl Sample {
             sample.knows = f64::from(latest.knowing) / f64::from(tally.up.max(1));
             sample.residue = f64::from(tally.up.saturating_sub(latest.knowing)) / f64::from(tally.up.max(1));
             sample.delay_mean = Duration::from_micros(latest.delay_sum).seconds() / latest.heard.max(1) as f64;
-            sample.delay_last = latest.last.since(latest.born).seconds();
+            sample.delay_last = latest.last.since(latest.written_at).seconds();
         }
         sample
     }

@@ -10,8 +10,8 @@ use super::call::{Envelope, Input};
 use super::event::{Counter, Delivery, Event, Kind, Phi, Process, TraceAttempt};
 use super::follower::Follower;
 use super::state_row::StateRow;
-use super::{Fate, Flight, Occasion};
-use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Shape, Update, Urgency};
+use super::{Fate, Flight, NodeEvent};
+use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Priority, Shape, Update};
 use crate::report::Origin;
 use crate::time::Instant;
 use replayed::Replayed;
@@ -48,7 +48,7 @@ pub(crate) struct Filter {
 
 /// Reads the state of the run that is being traced.
 pub(crate) trait StateReader {
-    fn verdict(&self, node: NodeId, subject: NodeId) -> Belief;
+    fn status(&self, node: NodeId, subject: NodeId) -> Belief;
     fn counter(&self, node: NodeId, subject: NodeId) -> Option<Counter>;
     /// Returns φ and its threshold, if the accrual failure detector of `node` has reached the threshold for `subject`.
     fn excessive_phi(&self, node: NodeId, subject: NodeId) -> Option<Phi>;
@@ -103,7 +103,7 @@ struct NodeTrace {
     /// The receive events of the node's deferred message parts, as one stack per priority.
     deferred: [Vec<Rc<Event>>; 2],
     stopped: Option<Rc<Event>>,
-    verdict: Belief,
+    status: Belief,
     counter: Option<Counter>,
     row: String,
 }
@@ -123,7 +123,7 @@ impl Tracer {
             let mut trace = NodeTrace { selected, ..NodeTrace::default() };
             match &filter.topic {
                 Topic::Verdict(subject) => {
-                    trace.verdict = state.verdict(node, *subject);
+                    trace.status = state.status(node, *subject);
                     trace.counter = state.counter(node, *subject);
                 }
                 Topic::Everything => trace.counter = state.counter(node, node),
@@ -228,8 +228,8 @@ impl Tracer {
     }
 
     fn timer_name(&mut self, alarm: &Alarm<'_>) -> Rc<str> {
-        let known = self.timer_names.iter().find(|name| ***name == *alarm.says).cloned();
-        known.unwrap_or_else(|| self.timer_names.push_mut(Rc::from(&*alarm.says)).clone())
+        let known = self.timer_names.iter().find(|name| ***name == *alarm.label).cloned();
+        known.unwrap_or_else(|| self.timer_names.push_mut(Rc::from(&*alarm.label)).clone())
     }
 
     /// Records the current event as the cause of a timer. A periodic timer has no cause, whether it is declared as
@@ -237,7 +237,7 @@ impl Tracer {
     #[cold]
     pub fn timer_set(&mut self, node: NodeId, due: Instant, alarm: &Alarm<'_>) {
         if let Some(follower) = self.follower_of(node) {
-            follower.timer_set(&alarm.says, due);
+            follower.timer_set(&alarm.label, due);
         }
         if alarm.every.is_some() {
             return;
@@ -353,8 +353,8 @@ impl Tracer {
 
     /// Records that `node` deferred a part of the message that it just received.
     #[cold]
-    pub fn deferred(&mut self, node: NodeId, urgency: Urgency) {
-        self.nodes[node.index()].deferred[urgency as usize].extend(self.current.clone());
+    pub fn deferred(&mut self, node: NodeId, priority: Priority) {
+        self.nodes[node.index()].deferred[priority as usize].extend(self.current.clone());
     }
 
     /// Records that `node` is handling a deferred message part: the newest one with the highest priority.
@@ -408,8 +408,8 @@ impl Tracer {
         match &self.filter.topic {
             // Protocols do not report every status change, such as forgetting a node or resetting on a restart.
             &Topic::Verdict(subject) => {
-                let belief = state.verdict(node, subject);
-                if belief != trace.verdict {
+                let belief = state.status(node, subject);
+                if belief != trace.status {
                     self.record_note(at, node, Note::Believes { subject, belief, source: NodeId::NOBODY }, state);
                 }
             }
@@ -455,7 +455,7 @@ impl Tracer {
         let is_topic = |update: Update| matches!(topic, Topic::Value(value) if value.subject == update.subject);
         let kind = match note {
             Note::Believes { subject, belief, source } if everything || *topic == Topic::Verdict(subject) => {
-                self.nodes[node.index()].verdict = belief;
+                self.nodes[node.index()].status = belief;
                 let phi = (belief == Belief::Dead).then(|| state.excessive_phi(node, subject)).flatten();
                 Kind::Verdict { subject, belief, source, counter: state.counter(node, subject), phi }
             }
@@ -493,12 +493,12 @@ impl From<Fate> for Delivery {
 
 impl Process {
     /// Converts a node event that starts or stops a process to the matching change.
-    pub fn of(occasion: &Occasion) -> Self {
-        match occasion {
-            Occasion::Left => Self::Leave,
-            Occasion::Joined(_) => Self::Join,
-            Occasion::Restarted => Self::Restart,
-            Occasion::Wiped => Self::Wipe,
+    pub fn of(node_event: &NodeEvent) -> Self {
+        match node_event {
+            NodeEvent::Left => Self::Leave,
+            NodeEvent::Joined(_) => Self::Join,
+            NodeEvent::Restarted => Self::Restart,
+            NodeEvent::Wiped => Self::Wipe,
             _ => Self::Crash,
         }
     }

@@ -21,7 +21,7 @@ pub struct Context<'a, P: Protocol> {
     ///
     /// Rounds count from 1, and 0 is the time before the first. A node must not forward or count an update in the round
     /// in which it learned it.
-    pub frozen_round: Option<u32>,
+    pub sync_round: Option<u32>,
     /// The node's seeded random number generator.
     pub dice: &'a mut Dice,
     /// The neighbor lists of all nodes.
@@ -30,7 +30,7 @@ pub struct Context<'a, P: Protocol> {
     pub commons: &'a mut P::Commons,
     /// The global simulation time, which no real node could read. Use it only for transit times and measurements.
     pub(crate) true_time: Instant,
-    pub(crate) effect: Effectiveness,
+    pub(crate) effect: DeliveryResult,
     pub(crate) effects: &'a mut Vec<Effect<P>>,
     /// The connections that the handler closes. `None` on a real node, which opens one for each message.
     pub(crate) disconnects: Option<&'a mut Vec<(NodeId, Connection)>>,
@@ -48,10 +48,9 @@ pub struct Context<'a, P: Protocol> {
 /// They share one byte because all are read right after one is written. Separate fields would cause a store-forwarding
 /// stall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(alias = "delivery result")]
-pub struct Effectiveness(u8);
+pub struct DeliveryResult(u8);
 
-impl Effectiveness {
+impl DeliveryResult {
     /// The message contained an update that the receiver needed.
     pub const USEFUL: Self = Self(1);
     /// The message contained an update that the receiver already had.
@@ -99,14 +98,14 @@ pub enum Effect<P: Protocol> {
     /// Crash the process with this error message.
     Fault(Rc<str>),
     /// Reply to the user. The box keeps the other, far more frequent effects small.
-    Say(Box<CommandReply>),
+    Reply(Box<CommandReply>),
 }
 
 /// Replaces each [`Effect::Again`] with an [`Effect::Send`] of a copy of the preceding message.
 pub(crate) fn expand_repeated_sends<P: Protocol>(effects: &mut [Effect<P>]) {
-    for place in 1..effects.len() {
-        if let (Effect::Send(_, message), Effect::Again(to)) = (&effects[place - 1], &effects[place]) {
-            effects[place] = Effect::Send(*to, message.clone());
+    for index in 1..effects.len() {
+        if let (Effect::Send(_, message), Effect::Again(to)) = (&effects[index - 1], &effects[index]) {
+            effects[index] = Effect::Send(*to, message.clone());
         }
     }
 }
@@ -239,8 +238,7 @@ impl<P: Protocol> Context<'_, P> {
     }
 
     /// Replies to the client or operator that sent a command to this node.
-    #[doc(alias = "reply")]
-    pub fn say(&mut self, answer: impl Into<Rc<str>>) {
+    pub fn reply(&mut self, answer: impl Into<Rc<str>>) {
         self.push_reply(CommandReply { text: answer.into(), command: None });
     }
 
@@ -252,14 +250,14 @@ impl<P: Protocol> Context<'_, P> {
         command.id
     }
 
-    /// Like [`say`](Self::say), but names the command. A plain reply is taken to answer the latest command.
+    /// Like [`reply`](Self::reply), but names the command. A plain reply is taken to answer the latest command.
     pub fn reply_to(&mut self, command: CommandId, answer: impl Into<Rc<str>>) {
         self.push_reply(CommandReply { text: answer.into(), command: Some(command) });
     }
 
     /// Adds a reply to the effects, such as one that an underlying protocol gave [`within`](Self::within) this handler.
     pub fn push_reply(&mut self, reply: CommandReply) {
-        self.effects.push(Effect::Say(Box::new(reply)));
+        self.effects.push(Effect::Reply(Box::new(reply)));
     }
 
     /// Tells the operator something that is not the result of any command, such as a failed attempt to join.
@@ -271,19 +269,19 @@ impl<P: Protocol> Context<'_, P> {
     #[inline]
     #[doc(alias = "redundant")]
     pub fn knew_it(&mut self) {
-        self.effect.add(Effectiveness::REDUNDANT);
+        self.effect.add(DeliveryResult::REDUNDANT);
     }
 
     /// Reports that this node has learned an update from a peer, although the simulator cannot find the update in any
     /// message. The metrics that count update messages then have no value.
     pub(crate) fn learned_untraced(&mut self) {
-        self.effect.add(Effectiveness::UNTRACED);
+        self.effect.add(DeliveryResult::UNTRACED);
     }
 
     /// Counts the message being handled as rejected by this node.
     #[inline]
     pub fn refuse(&mut self) {
-        self.effect.add(Effectiveness::REFUSED);
+        self.effect.add(DeliveryResult::REFUSED);
     }
 
     /// Reports an event to the log and the metrics.
@@ -310,7 +308,7 @@ impl<P: Protocol> Context<'_, P> {
             now: self.now,
             steady: self.steady,
             true_time: self.true_time,
-            frozen_round: self.frozen_round,
+            sync_round: self.sync_round,
             dice: self.dice,
             topology: self.topology,
             commons: commons(self.commons),

@@ -113,7 +113,7 @@ pub enum Shape {
 #[doc(alias = "timer description")]
 pub struct Alarm<'a> {
     /// The timer's label, in a few words.
-    pub says: Cow<'a, str>,
+    pub label: Cow<'a, str>,
     /// The interval, if the timer starts a periodic task such as a gossip round or a probe.
     pub every: Option<Duration>,
     /// Whether the timer is a timeout. Timers cannot be canceled, so it also fires, and is ignored, if the awaited
@@ -123,18 +123,18 @@ pub struct Alarm<'a> {
 
 impl Alarm<'static> {
     /// Describes a periodic timer with the interval `every`.
-    pub fn turn(says: &'static str, every: Duration) -> Self {
-        Self { every: Some(every), ..Self::once(says) }
+    pub fn turn(label: &'static str, every: Duration) -> Self {
+        Self { every: Some(every), ..Self::once(label) }
     }
 
     /// Describes a one-shot timer.
-    pub fn once(says: &'static str) -> Self {
-        Self { says: Cow::Borrowed(says), every: None, awaits: false }
+    pub fn once(label: &'static str) -> Self {
+        Self { label: Cow::Borrowed(label), every: None, awaits: false }
     }
 
     /// Describes a timeout.
-    pub fn awaits(says: &'static str) -> Self {
-        Self { awaits: true, ..Self::once(says) }
+    pub fn awaits(label: &'static str) -> Self {
+        Self { awaits: true, ..Self::once(label) }
     }
 }
 

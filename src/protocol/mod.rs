@@ -32,16 +32,16 @@
 
 mod connection;
 mod context;
+mod fast_path;
 mod info;
 mod limit;
 mod mark;
 mod portable;
 mod reply;
 mod reporter;
-mod sprint;
 
 pub use crate::belief::Belief;
-use crate::belief::{Census, Opinion};
+use crate::belief::{Census, StatusCounts};
 use crate::fingerprint::Fingerprint;
 pub use crate::ids::{CommandId, NodeId, Update};
 use crate::knob::{Problem, Zero};
@@ -50,7 +50,8 @@ use crate::time::{Duration, Instant};
 pub use connection::Connection;
 pub(crate) use connection::Lifetime;
 pub(crate) use context::expand_repeated_sends;
-pub use context::{Context, Effect, Effectiveness, MAX_PEERS, Means, Note, Peers};
+pub use context::{Context, DeliveryResult, Effect, MAX_PEERS, Means, Note, Peers};
+pub use fast_path::{FastPath, FastPathResult, RunLimits};
 pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape, TopologyUse};
 pub use limit::Limit;
 pub(crate) use limit::Limits;
@@ -61,7 +62,6 @@ pub use reply::CommandReply;
 pub(crate) use reply::CurrentCommand;
 pub use reporter::Reporter;
 use serde::Serialize;
-pub use sprint::{Course, Sprint, Sprinted};
 use std::borrow::Cow;
 
 /// A gossip protocol: the state machine of one node, and the methods that the simulator uses to inspect it.
@@ -190,8 +190,7 @@ pub trait Protocol: Clone + Sized + 'static {
     }
 
     /// Returns the protocol reconfigured with `settings`, after a setting or the cluster size changed during a run.
-    #[doc(alias = "reconfigure")]
-    fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
+    fn reconfigured(&self, settings: &Settings) -> Result<Self, Problem> {
         Self::new(settings)
     }
 
@@ -248,9 +247,8 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// Called whenever a belief about a crashed node changes, so override it if the census is expensive to compute.
     #[inline]
-    #[doc(alias = "status counts")]
-    fn opinion(&self, commons: &Self::Commons, subject: NodeId) -> Option<Opinion> {
-        self.census(commons)?.opinions().get(subject.index()).copied()
+    fn status_counts(&self, commons: &Self::Commons, subject: NodeId) -> Option<StatusCounts> {
+        self.census(commons)?.by_member().get(subject.index()).copied()
     }
 
     // TCP connections
@@ -280,8 +278,7 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// The node handles the rest now, and the deferred parts when its inbox is empty. Called only if handling a message
     /// takes simulated time. The default defers nothing.
-    #[doc(alias = "defer")]
-    fn put_aside(&self, message: &mut Self::Message) -> Vec<(Urgency, Self::Message)> {
+    fn defer(&self, message: &mut Self::Message) -> Vec<(Priority, Self::Message)> {
         Vec::new()
     }
 
@@ -289,7 +286,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Whether the protocol supports the `add-node` command.
     ///
-    /// To add a node, the simulator calls [`turned`](Self::turned) with the larger cluster size, creates the node with
+    /// To add a node, the simulator calls [`reconfigured`](Self::reconfigured) with the larger cluster size, creates the node with
     /// [`wiped`](Self::wiped), calls [`grow`](Self::grow), and starts the node with [`Start::Joining`].
     const CAN_ADD_NODES: bool = false;
 
@@ -356,8 +353,7 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// Return `true` only if the handler would do nothing but call [`Context::knew_it`], and if nodes never write,
     /// forget an update or exit except on a command.
-    #[doc(alias = "skip redundant")]
-    fn merely_tells(&self, message: &Self::Message) -> bool {
+    fn is_skippable(&self, message: &Self::Message) -> bool {
         false
     }
 
@@ -365,8 +361,7 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// The fast path must produce the same digest. It is only for runs in which nodes never stop spreading: see
     /// [`silence`](Self::silence).
-    #[doc(alias = "fast path")]
-    fn sprint(settings: &Settings) -> Option<Box<dyn Sprint>> {
+    fn fast_path(settings: &Settings) -> Option<Box<dyn FastPath>> {
         None
     }
 
@@ -415,15 +410,14 @@ pub enum Start {
     Joining(NodeId),
 }
 
-/// The priority of a message that [`Protocol::put_aside`] has deferred.
+/// The priority of a message that [`Protocol::defer`] has deferred.
 ///
 /// A node handles urgent messages first. Within a priority, it handles the newest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
-#[doc(alias = "priority")]
-pub enum Urgency {
-    Urgent,
-    Plain,
+pub enum Priority {
+    High,
+    Normal,
 }
 
 /// A user's command, as delivered to one node.
@@ -453,8 +447,7 @@ pub struct Request<'a> {
 
 impl Request<'_> {
     /// Returns whether the arguments include `word`.
-    #[doc(alias = "has argument")]
-    pub fn says(&self, word: &str) -> bool {
+    pub fn has_argument(&self, word: &str) -> bool {
         self.words.iter().any(|said| said == word)
     }
 }

@@ -14,7 +14,7 @@ use super::replica::{Replica, Replicas};
 use crate::fingerprint::Fingerprint;
 use crate::kit::content::{Content, GRACE, MERGE};
 use crate::kit::repair::{self, DIRECTIONS, Exchange};
-use crate::kit::table::{Keys, Told, VALUE_BYTES};
+use crate::kit::table::{Keys, UpdateEntry, VALUE_BYTES};
 use crate::knob::{Kind, Knob, Problem, Zero};
 use crate::protocol::{
     Alarm, Context, Info, Knowledge, NodeId, Order, Portable, Protocol, Reporter, Start, Update, View, Wire,
@@ -65,7 +65,7 @@ impl Protocol for AntiEntropy {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         let keys = Keys(settings.int("keys"));
-        let preloaded = if settings.on("preload") { settings.founders() } else { 0 };
+        let preloaded = if settings.on("preload") { settings.initial_nodes() } else { 0 };
         let rows = u64::from(preloaded) * u64::from(settings.nodes) * u64::from(keys.0);
         if rows > MAX_PRELOADED {
             let message = format!(
@@ -87,8 +87,8 @@ impl Protocol for AntiEntropy {
         let mut replica = Replica::default();
         for writer in (1..=self.preloaded).map(NodeId::new) {
             for version in 1..=self.replicas.keys.0 {
-                let told = Told { update: Update { subject: writer, version }, says: Content::OLD };
-                replica.table.take(&told, self.replicas.keys, 0, false);
+                let entry = UpdateEntry { update: Update { subject: writer, version }, payload: Content::OLD };
+                replica.table.take(&entry, self.replicas.keys, 0, false);
             }
         }
         replica
@@ -107,7 +107,7 @@ impl Protocol for AntiEntropy {
         match timer {
             Timer::Turn => {
                 if let Some(peer) = ctx.choose(1).first() {
-                    let message = self.replicas.exchange.open(&node.table, ctx.frozen_round, ctx.dice);
+                    let message = self.replicas.exchange.open(&node.table, ctx.sync_round, ctx.dice);
                     ctx.mark("reconcile");
                     ctx.send(*peer, message);
                 }
@@ -153,11 +153,11 @@ impl Protocol for AntiEntropy {
     }
 
     fn corrupted(&self, message: &Self::Message) -> Option<Self::Message> {
-        message.poisoned()
+        message.corrupted()
     }
 
     fn carries(&self, message: &Self::Message, update: Update) -> bool {
-        message.updates().iter().any(|told| told.update.covers(update))
+        message.updates().iter().any(|entry| entry.update.covers(update))
     }
 
     fn knowledge(&self, node: &Replica, update: Update) -> Knowledge {
@@ -219,7 +219,7 @@ const KNOBS: &[Knob] = &[
                More keys make replicas larger.",
         source: "1: simulator default; van Renesse et al. 2008 use 64",
         default: "1",
-        kind: Kind::Int(1, repair::MOST_KEYS),
+        kind: Kind::Int(1, repair::MAX_KEYS),
         group: "state",
         live: false,
     },

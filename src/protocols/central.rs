@@ -15,7 +15,7 @@ mod report;
 
 use crate::dice::mix;
 use crate::fingerprint::Fingerprint;
-use crate::kit::table::{HEADER_BYTES, Keys, Row, Table, Told, Updates, VALUE_BYTES, told_bytes};
+use crate::kit::table::{HEADER_BYTES, Keys, Row, Table, UpdateEntry, Updates, VALUE_BYTES, entry_bytes};
 use crate::knob::{Knob, Problem};
 use crate::protocol::{
     Alarm, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Portable, Protocol,
@@ -58,7 +58,7 @@ pub enum Message {
     /// Answers a poll whose tag matches the master's table.
     Unchanged,
     /// Sends a write to the master.
-    Write(Told),
+    Write(UpdateEntry),
 }
 
 /// The timer that makes a node poll the master.
@@ -108,10 +108,10 @@ impl Protocol for Central {
     fn timer(&self, node: &mut Node, ctx: &mut Context<'_, Self>, Turn: Turn) {
         for row in node.table.rows().iter().filter(|row| row.mark) {
             ctx.mark("write");
-            ctx.send(MASTER, Message::Write(row.told()));
+            ctx.send(MASTER, Message::Write(row.entry()));
         }
         ctx.mark("poll");
-        ctx.send(MASTER, Message::Poll(tag(node.table.all(ctx.frozen_round))));
+        ctx.send(MASTER, Message::Poll(tag(node.table.all(ctx.sync_round))));
         ctx.tick(self.interval, Turn);
     }
 
@@ -122,26 +122,26 @@ impl Protocol for Central {
     fn message(&self, node: &mut Node, ctx: &mut Context<'_, Self>, from: NodeId, message: &Message) {
         match message {
             Message::Poll(theirs) => {
-                let all = node.table.all(ctx.frozen_round);
+                let all = node.table.all(ctx.sync_round);
                 let same = tag(all.clone()) == *theirs;
                 ctx.mark(if same { "unchanged" } else { "answer" });
-                ctx.send(from, if same { Message::Unchanged } else { Message::Answer(all.map(Row::told).collect()) });
+                ctx.send(from, if same { Message::Unchanged } else { Message::Answer(all.map(Row::entry).collect()) });
             }
             Message::Answer(updates) => {
-                updates.iter().for_each(|told| hear(node, ctx, *told, from));
-                confirm(node, ctx, |update| updates.iter().any(|told| told.update.covers(update)));
+                updates.iter().for_each(|entry| receive(node, ctx, *entry, from));
+                confirm(node, ctx, |update| updates.iter().any(|entry| entry.update.covers(update)));
             }
             Message::Unchanged => confirm(node, ctx, |_| true),
-            Message::Write(told) => hear(node, ctx, *told, from),
+            Message::Write(entry) => receive(node, ctx, *entry, from),
         }
     }
 
     fn order(&self, node: &mut Node, ctx: &mut Context<'_, Self>, order: Order<'_>) {
-        let Some(told) = node.table.write((), order, ctx.me, 0, ctx.now) else { return };
-        learn(node, ctx, told, NodeId::NOBODY, Means::Own);
+        let Some(entry) = node.table.write((), order, ctx.me, 0, ctx.now) else { return };
+        learn(node, ctx, entry, NodeId::NOBODY, Means::Own);
         if !node.is_master {
             ctx.mark("write");
-            ctx.send(MASTER, Message::Write(told));
+            ctx.send(MASTER, Message::Write(entry));
         }
     }
 
@@ -152,11 +152,11 @@ impl Protocol for Central {
             Message::Unchanged => (2, 0),
             Message::Write(_) => (3, 0),
         };
-        let told = message.updates().len() as u32;
+        let entry = message.updates().len() as u32;
         Wire {
             kind,
-            payload: HEADER_BYTES + body + told_bytes(told, self.value_bytes),
-            tells: told > 0,
+            payload: HEADER_BYTES + body + entry_bytes(entry, self.value_bytes),
+            tells: entry > 0,
             opens: matches!(message, Message::Poll(_) | Message::Write(_)),
             stream: false,
         }
@@ -164,14 +164,14 @@ impl Protocol for Central {
 
     fn corrupted(&self, message: &Message) -> Option<Message> {
         match message {
-            Message::Answer(updates) => Some(Message::Answer(updates.iter().map(Told::poisoned).collect())),
-            Message::Write(told) => Some(Message::Write(told.poisoned())),
+            Message::Answer(updates) => Some(Message::Answer(updates.iter().map(UpdateEntry::corrupted).collect())),
+            Message::Write(entry) => Some(Message::Write(entry.corrupted())),
             Message::Poll(_) | Message::Unchanged => None,
         }
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {
-        message.updates().iter().any(|told| told.update.covers(update))
+        message.updates().iter().any(|entry| entry.update.covers(update))
     }
 
     fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
@@ -211,45 +211,45 @@ impl Protocol for Central {
 
 impl Portable for Central {
     fn is_plausible(&self, message: &Message, _: NodeId, nodes: u32) -> bool {
-        message.updates().iter().all(|told| told.update.is_plausible(nodes))
+        message.updates().iter().all(|entry| entry.update.is_plausible(nodes))
     }
 
     fn telling(&self, updates: Vec<Update>) -> Option<Message> {
-        Some(Message::Answer(updates.into_iter().map(Told::from).collect()))
+        Some(Message::Answer(updates.into_iter().map(UpdateEntry::from).collect()))
     }
 }
 
 impl Message {
-    fn updates(&self) -> &[Told] {
+    fn updates(&self) -> &[UpdateEntry] {
         match self {
             Self::Answer(updates) => updates,
-            Self::Write(told) => std::slice::from_ref(told),
+            Self::Write(entry) => std::slice::from_ref(entry),
             Self::Poll(_) | Self::Unchanged => &[],
         }
     }
 }
 
-fn hear(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: NodeId) {
-    if learn(node, ctx, told, from, Means::Rumor) {
-        ctx.note(Note::Needed(told.update));
+fn receive(node: &mut Node, ctx: &mut Context<'_, Central>, entry: UpdateEntry, from: NodeId) {
+    if learn(node, ctx, entry, from, Means::Rumor) {
+        ctx.note(Note::Needed(entry.update));
     } else {
         ctx.knew_it();
     }
 }
 
 /// Stores an update if it is newer than the local version. Returns `true` if it was stored.
-fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: NodeId, means: Means) -> bool {
+fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, entry: UpdateEntry, from: NodeId, means: Means) -> bool {
     let mark = node.is_master || means == Means::Own;
-    let Some(replaced) = node.table.take(&told, Keys::ONE, ctx.frozen_round.unwrap_or(0), mark) else {
-        ctx.mark("newer").not_newer(told.update, || node.table.version(told.update.subject));
+    let Some(replaced) = node.table.take(&entry, Keys::ONE, ctx.sync_round.unwrap_or(0), mark) else {
+        ctx.mark("newer").not_newer(entry.update, || node.table.version(entry.update.subject));
         return false;
     };
-    ctx.mark("newer").newer(told.update, replaced.version());
+    ctx.mark("newer").newer(entry.update, replaced.version());
     let was_marked = replaced.0.is_some_and(|row| row.mark);
     if was_marked != mark {
         ctx.note(Note::Spreading(mark));
     }
-    ctx.note(Note::Learned { update: told.update, held: replaced.version(), from, means });
+    ctx.note(Note::Learned { update: entry.update, held: replaced.version(), from, means });
     true
 }
 

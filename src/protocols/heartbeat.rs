@@ -41,14 +41,14 @@ pub struct Heartbeat {
 pub struct Node {
     me: NodeId,
     /// The last heartbeat from each node that sends to this one, sorted by node ID.
-    heard: Vec<Heard>,
+    heard: Vec<LastHeartbeat>,
     /// The number of updates that this node has written.
     written: u32,
 }
 
 /// The last heartbeat received from a neighbor.
 #[derive(Clone, Copy, Debug)]
-struct Heard {
+struct LastHeartbeat {
     from: NodeId,
     at: Instant,
     written: u32,
@@ -66,18 +66,17 @@ pub struct Beat {
 pub struct Turn;
 
 /// The status of a peer, as seen by one node.
-#[doc(alias = "PeerStatus")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Verdict(Belief);
+pub struct PeerStatus(Belief);
 
-impl From<Verdict> for Belief {
-    fn from(Verdict(belief): Verdict) -> Self {
+impl From<PeerStatus> for Belief {
+    fn from(PeerStatus(belief): PeerStatus) -> Self {
         belief
     }
 }
 
-impl From<Verdict> for u32 {
-    fn from(verdict: Verdict) -> Self {
+impl From<PeerStatus> for u32 {
+    fn from(verdict: PeerStatus) -> Self {
         verdict.0 as Self
     }
 }
@@ -105,7 +104,7 @@ impl Protocol for Heartbeat {
     type Node = Node;
     type Message = Beat;
     type Timer = Turn;
-    type Commons = Views<Verdict>;
+    type Commons = Views<PeerStatus>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MAX_NODES {
@@ -121,9 +120,9 @@ impl Protocol for Heartbeat {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
-        ctx.commons.found(self.nodes, self.nodes, Verdict(Belief::Alive));
+        ctx.commons.found(self.nodes, self.nodes, PeerStatus(Belief::Alive));
         let now = ctx.steady;
-        let heard = |from| Heard { from, at: now, written: 0 };
+        let heard = |from| LastHeartbeat { from, at: now, written: 0 };
         // A real node knows only its own neighbor list, so it assumes that links are symmetric.
         let sends_here = |peer: &NodeId| match ctx.is_simulated() {
             true => ctx.topology.has_link(*peer, ctx.me),
@@ -132,13 +131,13 @@ impl Protocol for Heartbeat {
         node.heard = (1..=self.nodes).map(NodeId::new).filter(sends_here).map(heard).collect();
         node.heard.shrink_to_fit();
         for other in (1..=self.nodes).map(NodeId::new) {
-            ctx.commons.set(ctx.me, other, Verdict(Belief::Alive));
+            ctx.commons.set(ctx.me, other, PeerStatus(Belief::Alive));
         }
         ctx.commons.gather(ctx.me);
         ctx.tick(self.interval, Turn);
     }
 
-    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Verdict>) {
+    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<PeerStatus>) {
         node.heard.clear();
         commons.forget(me);
     }
@@ -162,8 +161,8 @@ impl Protocol for Heartbeat {
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, beat: &Beat) {
-        let Ok(place) = node.place(from) else { return };
-        let heard = &mut node.heard[place];
+        let Ok(index) = node.index_of(from) else { return };
+        let heard = &mut node.heard[index];
         ctx.mark("heard");
         heard.at = ctx.steady;
         let held = heard.written;
@@ -206,19 +205,19 @@ impl Protocol for Heartbeat {
     }
 
     fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
-        let written = match node.place(update.subject) {
-            Ok(place) => node.heard[place].written,
+        let written = match node.index_of(update.subject) {
+            Ok(index) => node.heard[index].written,
             Err(_) if node.me == update.subject => node.written,
             Err(_) => 0,
         };
         if written >= update.version { Knowledge::Removed } else { Knowledge::Susceptible }
     }
 
-    fn belief(&self, commons: &Views<Verdict>, observer: NodeId, subject: NodeId) -> Belief {
+    fn belief(&self, commons: &Views<PeerStatus>, observer: NodeId, subject: NodeId) -> Belief {
         commons.get(observer, subject).0
     }
 
-    fn census<'a>(&self, commons: &'a Views<Verdict>) -> Option<Cow<'a, Census>> {
+    fn census<'a>(&self, commons: &'a Views<PeerStatus>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
     }
 
@@ -240,18 +239,18 @@ impl Protocol for Heartbeat {
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Verdict>, hasher: &mut Fingerprint) {
+    fn fingerprint_commons(&self, commons: &Views<PeerStatus>, hasher: &mut Fingerprint) {
         commons.fingerprint(hasher);
     }
 
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Verdict>) -> usize {
-        commons.size() + nodes.map(|node| node.heard.len() * size_of::<Heard>()).sum::<usize>()
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<PeerStatus>) -> usize {
+        commons.size() + nodes.map(|node| node.heard.len() * size_of::<LastHeartbeat>()).sum::<usize>()
     }
 }
 
 impl Portable for Heartbeat {
     fn is_plausible(&self, beat: &Beat, _: NodeId, nodes: u32) -> bool {
-        beat.sender.number() <= nodes && beat.written < Update::POISON
+        beat.sender.number() <= nodes && beat.written < Update::CORRUPT_BIT
     }
 
     fn recall(&self, node: &mut Node, writes: u32) {
@@ -260,7 +259,7 @@ impl Portable for Heartbeat {
 }
 
 impl Node {
-    fn place(&self, neighbour: NodeId) -> Result<usize, usize> {
+    fn index_of(&self, neighbour: NodeId) -> Result<usize, usize> {
         self.heard.binary_search_by_key(&neighbour, |heard| heard.from)
     }
 }
@@ -269,7 +268,7 @@ impl Node {
 fn set_belief(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
     let changes = ctx.commons.get(ctx.me, subject).0 != belief;
     if changes {
-        ctx.commons.set(ctx.me, subject, Verdict(belief));
+        ctx.commons.set(ctx.me, subject, PeerStatus(belief));
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
     changes

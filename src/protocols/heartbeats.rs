@@ -19,7 +19,7 @@ mod report;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
-use crate::kit::phi::Rhythm;
+use crate::kit::phi::ArrivalWindow;
 use crate::kit::views::Views;
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::{
@@ -70,7 +70,7 @@ pub struct Count {
 #[derive(Clone, Copy, Debug, Default)]
 struct Member {
     heard: Count,
-    rhythm: Rhythm,
+    arrival_window: ArrivalWindow,
     /// How long the member had been silent when it was declared dead.
     silence_at_death: Duration,
 }
@@ -83,18 +83,17 @@ pub type List = Rc<[Count]>;
 pub struct Turn;
 
 /// The status of a peer, as seen by one node.
-#[doc(alias = "PeerStatus")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Verdict(Belief);
+pub struct PeerStatus(Belief);
 
-impl From<Verdict> for Belief {
-    fn from(Verdict(belief): Verdict) -> Self {
+impl From<PeerStatus> for Belief {
+    fn from(PeerStatus(belief): PeerStatus) -> Self {
         belief
     }
 }
 
-impl From<Verdict> for u32 {
-    fn from(verdict: Verdict) -> Self {
+impl From<PeerStatus> for u32 {
+    fn from(verdict: PeerStatus) -> Self {
         verdict.0 as Self
     }
 }
@@ -124,7 +123,7 @@ impl Protocol for Heartbeats {
     type Node = Node;
     type Message = List;
     type Timer = Turn;
-    type Commons = Views<Verdict>;
+    type Commons = Views<PeerStatus>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MAX_NODES {
@@ -148,8 +147,8 @@ impl Protocol for Heartbeats {
     fn horizon(settings: &Settings) -> Option<Duration> {
         // How long to keep running under a phi accrual detector. Gossiped counters arrive about two intervals apart,
         // and even the nodes that get them least often need time to declare a member dead.
-        let by_rhythm = settings.time("interval") * (20 + 12 * u64::from(settings.int("phi-threshold")));
-        Some(if settings.choice("detector") == "timeout" { settings.time("timeout") * 2 } else { by_rhythm })
+        let by_arrivals = settings.time("interval") * (20 + 12 * u64::from(settings.int("phi-threshold")));
+        Some(if settings.choice("detector") == "timeout" { settings.time("timeout") * 2 } else { by_arrivals })
     }
 
     fn node(&self, me: NodeId) -> Node {
@@ -158,18 +157,18 @@ impl Protocol for Heartbeats {
 
     /// Starts with every member considered alive.
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
-        ctx.commons.found(self.nodes, self.nodes, Verdict(Belief::Alive));
+        ctx.commons.found(self.nodes, self.nodes, PeerStatus(Belief::Alive));
         // The spread of arrival intervals is not known yet, so assume a standard deviation of one interval.
-        let rhythm = Rhythm::new(ctx.steady, self.interval, self.interval);
-        node.members = vec![Member { rhythm, ..Member::default() }; self.nodes as usize];
+        let arrival_window = ArrivalWindow::new(ctx.steady, self.interval, self.interval);
+        node.members = vec![Member { arrival_window, ..Member::default() }; self.nodes as usize];
         for other in (1..=self.nodes).map(NodeId::new) {
-            ctx.commons.set(ctx.me, other, Verdict(Belief::Alive));
+            ctx.commons.set(ctx.me, other, PeerStatus(Belief::Alive));
         }
         ctx.commons.gather(ctx.me);
         ctx.tick(self.interval, Turn);
     }
 
-    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Verdict>) {
+    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<PeerStatus>) {
         node.members.clear();
         commons.forget(me);
     }
@@ -180,12 +179,12 @@ impl Protocol for Heartbeats {
         self.check_timeouts(node, ctx);
         if let Some(peer) = ctx.choose(1).first() {
             let view = ctx.commons.seen_by(ctx.me);
-            let told = node.members.iter().enumerate().map(|(place, member)| match NodeId::at(place) {
+            let entry = node.members.iter().enumerate().map(|(index, member)| match NodeId::at(index) {
                 subject if subject == node.me => node.own,
                 subject if view(subject).0 == Belief::Alive => member.heard,
                 _ => Count::default(),
             });
-            let list = told.collect();
+            let list = entry.collect();
             drop(view);
             ctx.mark("send");
             ctx.send(*peer, list);
@@ -199,24 +198,24 @@ impl Protocol for Heartbeats {
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, list: &List) {
         let mut knew = false;
-        for (place, (told, member)) in list.iter().zip(&mut node.members).enumerate() {
-            let subject = NodeId::at(place);
-            if subject == node.me || told.beats == 0 {
+        for (index, (entry, member)) in list.iter().zip(&mut node.members).enumerate() {
+            let subject = NodeId::at(index);
+            if subject == node.me || entry.beats == 0 {
                 continue;
             }
             let held = member.heard.written;
-            if told.written > held {
-                member.heard.written = told.written;
-                let update = Update { subject, version: told.written };
+            if entry.written > held {
+                member.heard.written = entry.written;
+                let update = Update { subject, version: entry.written };
                 ctx.note(Note::Learned { update, held, from, means: Means::Rumor });
                 ctx.note(Note::Needed(update));
             }
-            knew |= told.written > 0 && told.written <= held;
-            let is_higher = told.beats > member.heard.beats;
-            ctx.mark("higher").holds(is_higher).about(subject).numbers(told.beats, member.heard.beats);
+            knew |= entry.written > 0 && entry.written <= held;
+            let is_higher = entry.beats > member.heard.beats;
+            ctx.mark("higher").holds(is_higher).about(subject).numbers(entry.beats, member.heard.beats);
             if is_higher {
-                member.heard.beats = told.beats;
-                member.rhythm.beat(ctx.steady, Duration::LONGEST);
+                member.heard.beats = entry.beats;
+                member.arrival_window.beat(ctx.steady, Duration::LONGEST);
                 if set_belief(ctx, subject, Belief::Alive) {
                     ctx.mark("revive").about(subject);
                 }
@@ -245,9 +244,9 @@ impl Protocol for Heartbeats {
     }
 
     fn wire(&self, list: &List) -> Wire {
-        let told = list.iter().filter(|count| count.beats > 0).count() as u32;
+        let entry = list.iter().filter(|count| count.beats > 0).count() as u32;
         let written = list.iter().filter(|count| count.beats > 0 && count.written > 0).count() as u32;
-        Wire { kind: 0, payload: ENTRY * told + WRITTEN * written, tells: written > 0, opens: true, stream: false }
+        Wire { kind: 0, payload: ENTRY * entry + WRITTEN * written, tells: written > 0, opens: true, stream: false }
     }
 
     fn carries(&self, list: &List, update: Update) -> bool {
@@ -259,11 +258,11 @@ impl Protocol for Heartbeats {
         if has { Knowledge::Removed } else { Knowledge::Susceptible }
     }
 
-    fn belief(&self, commons: &Views<Verdict>, observer: NodeId, subject: NodeId) -> Belief {
+    fn belief(&self, commons: &Views<PeerStatus>, observer: NodeId, subject: NodeId) -> Belief {
         commons.get(observer, subject).0
     }
 
-    fn census<'a>(&self, commons: &'a Views<Verdict>) -> Option<Cow<'a, Census>> {
+    fn census<'a>(&self, commons: &'a Views<PeerStatus>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
     }
 
@@ -285,15 +284,15 @@ impl Protocol for Heartbeats {
         add(hasher, node.own);
         for member in &node.members {
             add(hasher, member.heard);
-            member.rhythm.fingerprint(hasher);
+            member.arrival_window.fingerprint(hasher);
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Verdict>, hasher: &mut Fingerprint) {
+    fn fingerprint_commons(&self, commons: &Views<PeerStatus>, hasher: &mut Fingerprint) {
         commons.fingerprint(hasher);
     }
 
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Verdict>) -> usize {
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<PeerStatus>) -> usize {
         commons.size() + nodes.map(|node| node.members.len() * size_of::<Member>()).sum::<usize>()
     }
 }
@@ -301,9 +300,9 @@ impl Protocol for Heartbeats {
 impl Heartbeats {
     /// Declares members dead whose counters have stalled, and forgets dead members after the cleanup wait.
     fn check_timeouts(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        for (place, member) in node.members.iter_mut().enumerate() {
-            let subject = NodeId::at(place);
-            let silence = member.rhythm.silence(ctx.steady);
+        for (index, member) in node.members.iter_mut().enumerate() {
+            let subject = NodeId::at(index);
+            let silence = member.arrival_window.silence(ctx.steady);
             match ctx.commons.get(ctx.me, subject).0 {
                 _ if subject == node.me => {}
                 Belief::Alive if self.is_too_long(member, ctx) => {
@@ -311,8 +310,10 @@ impl Heartbeats {
                     let mark = ctx.mark("stuck").about(subject);
                     match self.detector {
                         Detector::Timeout(timeout) => mark.durations(silence, timeout),
-                        Detector::Normal(threshold) => mark.numbers(member.rhythm.normal(now), threshold),
-                        Detector::Exponential(threshold) => mark.numbers(member.rhythm.exponential(now), threshold),
+                        Detector::Normal(threshold) => mark.numbers(member.arrival_window.normal(now), threshold),
+                        Detector::Exponential(threshold) => {
+                            mark.numbers(member.arrival_window.exponential(now), threshold)
+                        }
                     };
                     member.silence_at_death = silence;
                     set_belief(ctx, subject, Belief::Dead);
@@ -334,9 +335,9 @@ impl Heartbeats {
 
     fn is_too_long(&self, member: &Member, ctx: &Ctx<'_>) -> bool {
         match self.detector {
-            Detector::Timeout(timeout) => member.rhythm.silence(ctx.steady) > timeout,
-            Detector::Normal(threshold) => member.rhythm.normal(ctx.steady) > threshold,
-            Detector::Exponential(threshold) => member.rhythm.exponential(ctx.steady) > threshold,
+            Detector::Timeout(timeout) => member.arrival_window.silence(ctx.steady) > timeout,
+            Detector::Normal(threshold) => member.arrival_window.normal(ctx.steady) > threshold,
+            Detector::Exponential(threshold) => member.arrival_window.exponential(ctx.steady) > threshold,
         }
     }
 }
@@ -356,7 +357,7 @@ impl Node {
 fn set_belief(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
     let changes = ctx.commons.get(ctx.me, subject).0 != belief;
     if changes {
-        ctx.commons.set(ctx.me, subject, Verdict(belief));
+        ctx.commons.set(ctx.me, subject, PeerStatus(belief));
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
     changes

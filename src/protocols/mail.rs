@@ -16,7 +16,7 @@ use super::replica::{Replica, Replicas};
 use crate::fingerprint::Fingerprint;
 use crate::kit::content::{Content, GRACE, MERGE, Payload};
 use crate::kit::repair::{self, Exchange};
-use crate::kit::table::{HEADER_BYTES, Keys, Told, VALUE_BYTES, told_bytes};
+use crate::kit::table::{HEADER_BYTES, Keys, UpdateEntry, VALUE_BYTES, entry_bytes};
 use crate::knob::{Knob, Problem, Zero};
 use crate::protocol::{
     Alarm, Context, Info, Knowledge, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter, Shape, Silence,
@@ -41,7 +41,7 @@ pub struct Mail {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Message {
     /// An update, sent directly by its writer.
-    Mail(Told<Content>),
+    Mail(UpdateEntry<Content>),
     /// An anti-entropy message.
     Repair(repair::Message<Content>),
 }
@@ -99,9 +99,9 @@ impl Protocol for Mail {
         Replica::default()
     }
 
-    fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
-        let turned = Self::new(settings)?;
-        Ok(Self { repair_armed: turned.repairing || self.repair_armed, ..turned })
+    fn reconfigured(&self, settings: &Settings) -> Result<Self, Problem> {
+        let reconfigured = Self::new(settings)?;
+        Ok(Self { repair_armed: reconfigured.repairing || self.repair_armed, ..reconfigured })
     }
 
     fn adapt(&self, before: &Self, _: &mut Replica, ctx: &mut Context<'_, Self>) {
@@ -123,7 +123,7 @@ impl Protocol for Mail {
                 if self.repairing
                     && let Some(peer) = ctx.choose(1).first()
                 {
-                    let message = self.replicas.exchange.open(&node.table, ctx.frozen_round, ctx.dice);
+                    let message = self.replicas.exchange.open(&node.table, ctx.sync_round, ctx.dice);
                     ctx.mark("reconcile");
                     ctx.send(*peer, Message::Repair(message));
                 }
@@ -143,8 +143,8 @@ impl Protocol for Mail {
 
     fn message(&self, node: &mut Replica, ctx: &mut Context<'_, Self>, from: NodeId, message: &Message) {
         match message {
-            Message::Mail(told) => {
-                self.replicas.hear(node, ctx, std::slice::from_ref(told), (from, Means::Rumor), Timer::Purge)
+            Message::Mail(entry) => {
+                self.replicas.receive(node, ctx, std::slice::from_ref(entry), (from, Means::Rumor), Timer::Purge)
             }
             Message::Repair(message) => {
                 if let Some(answer) = self.replicas.compare(node, ctx, from, message, Timer::Purge) {
@@ -163,18 +163,18 @@ impl Protocol for Mail {
     }
 
     fn order(&self, node: &mut Replica, ctx: &mut Context<'_, Self>, order: Order<'_>) {
-        if let Some(told) = self.replicas.write(node, ctx, order, Timer::Purge) {
+        if let Some(entry) = self.replicas.write(node, ctx, order, Timer::Purge) {
             for neighbour in ctx.topology.neighbours(ctx.me) {
                 ctx.mark("mail");
-                ctx.send(neighbour, Message::Mail(told.clone()));
+                ctx.send(neighbour, Message::Mail(entry.clone()));
             }
         }
     }
 
     fn wire(&self, message: &Message) -> Wire {
         match message {
-            Message::Mail(told) => {
-                let payload = HEADER_BYTES + told_bytes(1, self.value_bytes) + told.says.bytes();
+            Message::Mail(entry) => {
+                let payload = HEADER_BYTES + entry_bytes(1, self.value_bytes) + entry.payload.bytes();
                 Wire { kind: repair::MESSAGES.len() as u8, payload, tells: true, opens: true, stream: false }
             }
             Message::Repair(message) => Wire {
@@ -189,17 +189,17 @@ impl Protocol for Mail {
 
     fn corrupted(&self, message: &Message) -> Option<Message> {
         match message {
-            Message::Mail(told) => Some(Message::Mail(told.poisoned())),
-            Message::Repair(message) => message.poisoned().map(Message::Repair),
+            Message::Mail(entry) => Some(Message::Mail(entry.corrupted())),
+            Message::Repair(message) => message.corrupted().map(Message::Repair),
         }
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {
-        let told = match message {
-            Message::Mail(told) => std::slice::from_ref(told),
+        let entry = match message {
+            Message::Mail(entry) => std::slice::from_ref(entry),
             Message::Repair(message) => message.updates(),
         };
-        told.iter().any(|told| told.update.covers(update))
+        entry.iter().any(|entry| entry.update.covers(update))
     }
 
     fn knowledge(&self, node: &Replica, update: Update) -> Knowledge {
@@ -230,7 +230,7 @@ impl Protocol for Mail {
 impl Portable for Mail {
     fn is_plausible(&self, message: &Message, _: NodeId, nodes: u32) -> bool {
         match message {
-            Message::Mail(told) => told.update.is_plausible(nodes),
+            Message::Mail(entry) => entry.update.is_plausible(nodes),
             Message::Repair(message) => self.replicas.exchange.is_plausible(message, nodes),
         }
     }

@@ -209,7 +209,7 @@ impl Protocol for PushSum {
 
 impl Portable for PushSum {
     fn is_plausible(&self, half: &Half, _: NodeId, _: u32) -> bool {
-        half.sum.is_finite() && half.weight.is_finite() && half.weight >= 0.0 && half.heard < Update::POISON
+        half.sum.is_finite() && half.weight.is_finite() && half.weight >= 0.0 && half.heard < Update::CORRUPT_BIT
     }
 }
 

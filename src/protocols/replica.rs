@@ -6,7 +6,7 @@ mod marks;
 use crate::fingerprint::Fingerprint;
 use crate::kit::content::{self, Content, GRACE, Payload, Rule};
 use crate::kit::repair::{self, Exchange};
-use crate::kit::table::{Keys, Row, Table, Told};
+use crate::kit::table::{Keys, Row, Table, UpdateEntry};
 use crate::kit::writes;
 use crate::knob::Problem;
 use crate::protocol::{Context, Known, Means, NodeId, Note, Order, Protocol, Update, View};
@@ -58,38 +58,37 @@ impl Replicas {
         ctx: &mut Context<'_, P>,
         order: Order<'_>,
         purge: P::Timer,
-    ) -> Option<Told<Content>> {
-        let told = replica.table.write(self.rule, order, ctx.me, replica.writes, ctx.now);
-        if told.is_none() && order == Order::Remove {
-            ctx.say(content::NOTHING_TO_DELETE);
+    ) -> Option<UpdateEntry<Content>> {
+        let entry = replica.table.write(self.rule, order, ctx.me, replica.writes, ctx.now);
+        if entry.is_none() && order == Order::Remove {
+            ctx.reply(content::NOTHING_TO_DELETE);
         }
-        let told = told?;
-        if told.update.subject == ctx.me {
-            replica.writes = told.update.version;
+        let entry = entry?;
+        if entry.update.subject == ctx.me {
+            replica.writes = entry.update.version;
         }
-        self.learn(replica, ctx, &told, (NodeId::NOBODY, Means::Own), purge);
-        Some(told)
+        self.learn(replica, ctx, &entry, (NodeId::NOBODY, Means::Own), purge);
+        Some(entry)
     }
 
     /// Stores the newer of the received updates, and reports which were needed.
-    #[doc(alias = "receive")]
-    pub fn hear<P: Protocol>(
+    pub fn receive<P: Protocol>(
         &self,
         replica: &mut Replica,
         ctx: &mut Context<'_, P>,
-        told: &[Told<Content>],
+        entry: &[UpdateEntry<Content>],
         (from, means): (NodeId, Means),
         purge: P::Timer,
     ) {
         let mut needed = false;
-        for told in told {
-            let learned = self.learn(replica, ctx, told, (from, means), purge);
-            if learned || self.is_news(replica, told.update, ctx.frozen_round) {
+        for entry in entry {
+            let learned = self.learn(replica, ctx, entry, (from, means), purge);
+            if learned || self.is_news(replica, entry.update, ctx.sync_round) {
                 needed = true;
-                ctx.note(Note::Needed(told.update));
+                ctx.note(Note::Needed(entry.update));
             }
         }
-        if !needed && !told.is_empty() {
+        if !needed && !entry.is_empty() {
             ctx.knew_it();
         }
     }
@@ -103,9 +102,9 @@ impl Replicas {
         message: &repair::Message<Content>,
         purge: P::Timer,
     ) -> Option<repair::Message<Content>> {
-        let answer = self.exchange.answer(&replica.table, message, ctx.frozen_round, ctx.dice);
+        let answer = self.exchange.answer(&replica.table, message, ctx.sync_round, ctx.dice);
         marks::exchange(ctx, message, answer.as_ref());
-        self.hear(replica, ctx, message.updates(), (from, Means::Repair), purge);
+        self.receive(replica, ctx, message.updates(), (from, Means::Repair), purge);
         answer
     }
 
@@ -122,7 +121,7 @@ impl Replicas {
 
     /// Sets the purge timers of all tombstones again, because a crash cancels timers.
     pub fn rearm<P: Protocol>(&self, replica: &Replica, ctx: &mut Context<'_, P>, purge: P::Timer) {
-        let deleted = replica.table.rows().iter().filter_map(|row| row.says.deleted_at());
+        let deleted = replica.table.rows().iter().filter_map(|row| row.payload.deleted_at());
         deleted.for_each(|at| self.schedule_purge(ctx, at, purge));
     }
 
@@ -131,27 +130,27 @@ impl Replicas {
         &self,
         replica: &mut Replica,
         ctx: &mut Context<'_, P>,
-        told: &Told<Content>,
+        entry: &UpdateEntry<Content>,
         (from, means): (NodeId, Means),
         purge: P::Timer,
     ) -> bool {
         // Return early for a known update, the common case: finding a writer's newest version scans all its keys.
-        if let Some(row) = replica.table.rival(told.update, self.keys).filter(|row| row.update.covers(told.update)) {
-            ctx.mark("newer").not_newer(told.update, || row.update.version);
+        if let Some(row) = replica.table.rival(entry.update, self.keys).filter(|row| row.update.covers(entry.update)) {
+            ctx.mark("newer").not_newer(entry.update, || row.update.version);
             return false;
         }
         if ctx.is_followed() {
-            marks::merge(ctx, replica, &told.says);
+            marks::merge(ctx, replica, &entry.payload);
         }
-        let held = replica.table.version(told.update.subject);
-        let round = ctx.frozen_round.unwrap_or(0);
-        let Some(replaced) = replica.table.take(told, self.keys, round, true) else { return false };
-        ctx.mark("newer").newer(told.update, replaced.version());
+        let held = replica.table.version(entry.update.subject);
+        let round = ctx.sync_round.unwrap_or(0);
+        let Some(replaced) = replica.table.take(entry, self.keys, round, true) else { return false };
+        ctx.mark("newer").newer(entry.update, replaced.version());
         if self.infective && !replaced.0.is_some_and(|row| row.mark) {
             ctx.note(Note::Spreading(true));
         }
-        ctx.note(Note::Learned { update: told.update, held, from, means });
-        if let Some(at) = told.says.deleted_at() {
+        ctx.note(Note::Learned { update: entry.update, held, from, means });
+        if let Some(at) = entry.payload.deleted_at() {
             self.schedule_purge(ctx, at, purge);
         }
         true
@@ -164,9 +163,9 @@ impl Replicas {
     }
 
     /// Returns `true` if `update` was learned earlier in this synchronous round, so a duplicate still counts as needed.
-    fn is_news(&self, replica: &Replica, update: Update, frozen_round: Option<u32>) -> bool {
-        let row = frozen_round.and_then(|_| replica.table.rival(update, self.keys));
-        row.is_some_and(|row| row.update == update && frozen_round == Some(row.round))
+    fn is_news(&self, replica: &Replica, update: Update, sync_round: Option<u32>) -> bool {
+        let row = sync_round.and_then(|_| replica.table.rival(update, self.keys));
+        row.is_some_and(|row| row.update == update && sync_round == Some(row.round))
     }
 }
 

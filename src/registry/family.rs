@@ -7,12 +7,12 @@
 mod effects;
 mod reporter;
 
-use crate::belief::{Census, Countdown, Opinion};
+use crate::belief::{Census, Countdown, StatusCounts};
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Problem, Zero};
 use crate::protocol::{
-    Alarm, Belief, Connection, Context, Info, Knowledge, MessageKind, NodeId, Note, Order, Protocol, Range, Reporter,
-    Ring, Silence, Start, Update, Urgency, View, Wire,
+    Alarm, Belief, Connection, Context, Info, Knowledge, MessageKind, NodeId, Note, Order, Priority, Protocol, Range,
+    Reporter, Ring, Silence, Start, Update, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::Listing;
@@ -87,8 +87,8 @@ macro_rules! family {
                 }
             }
 
-            fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
-                match self { $(Self::$name(protocol) => protocol.turned(settings).map(Self::$name),)* }
+            fn reconfigured(&self, settings: &Settings) -> Result<Self, Problem> {
+                match self { $(Self::$name(protocol) => protocol.reconfigured(settings).map(Self::$name),)* }
             }
 
             fn info(&self) -> &'static Info {
@@ -141,11 +141,11 @@ macro_rules! family {
                 }
             }
 
-            fn put_aside(&self, message: &mut Message) -> Vec<(Urgency, Message)> {
+            fn defer(&self, message: &mut Message) -> Vec<(Priority, Message)> {
                 match self {
                     $(Self::$name(protocol) => {
-                        let pieces = protocol.put_aside(own!(Message::$name, message)).into_iter();
-                        pieces.map(|(urgency, piece)| (urgency, Message::$name(piece))).collect()
+                        let pieces = protocol.defer(own!(Message::$name, message)).into_iter();
+                        pieces.map(|(priority, part)| (priority, Message::$name(part))).collect()
                     })*
                 }
             }
@@ -200,8 +200,8 @@ macro_rules! family {
                 match self { $(Self::$name(protocol) => protocol.carries(own!(Message::$name, message), update),)* }
             }
 
-            fn merely_tells(&self, message: &Message) -> bool {
-                match self { $(Self::$name(protocol) => protocol.merely_tells(own!(Message::$name, message)),)* }
+            fn is_skippable(&self, message: &Message) -> bool {
+                match self { $(Self::$name(protocol) => protocol.is_skippable(own!(Message::$name, message)),)* }
             }
 
             fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
@@ -220,8 +220,8 @@ macro_rules! family {
                 match self { $(Self::$name(protocol) => protocol.census(&commons.$name),)* }
             }
 
-            fn opinion(&self, commons: &Commons, subject: NodeId) -> Option<Opinion> {
-                match self { $(Self::$name(protocol) => protocol.opinion(&commons.$name, subject),)* }
+            fn status_counts(&self, commons: &Commons, subject: NodeId) -> Option<StatusCounts> {
+                match self { $(Self::$name(protocol) => protocol.status_counts(&commons.$name, subject),)* }
             }
 
             fn next_merged_write(&self, me: NodeId, node: &Node) -> Option<Update> {
@@ -331,7 +331,7 @@ mod tests {
             named(rest.split_once(end).expect("the closing brace").0)
         };
         // `Family` does not forward these methods: none of its protocols has a fast path or replays a recording.
-        let without = ["sprint", "recording"];
+        let without = ["fast_path", "recording"];
         let traits =
             [("Protocol", include_str!("../protocol/mod.rs")), ("Reporter", include_str!("../protocol/reporter.rs"))];
         for (name, source) in traits {

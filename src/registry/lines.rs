@@ -86,8 +86,8 @@ fn command_lines(setup: &Setup, statements: &[Statement<'_>]) -> Vec<Option<usiz
 }
 
 fn invalid_branch(statement: &Statement<'_>) -> Option<(Option<usize>, Problem)> {
-    let (parted, seen) = statement.rest.split_once(" seen ").filter(|_| statement.keyword == "branch")?;
-    let problem = [parted, seen].into_iter().find_map(|time| branch_time(time.trim()).err())?;
+    let (forked_at, seen) = statement.rest.split_once(" seen ").filter(|_| statement.keyword == "branch")?;
+    let problem = [forked_at, seen].into_iter().find_map(|time| branch_time(time.trim()).err())?;
     Some((Some(statement.line), problem))
 }
 
@@ -106,8 +106,8 @@ impl Search<'_> {
         let (mut found, mut next) = (Vec::new(), setup.commands.len());
         self.bisect(&Subsets::new(self.registry, &self.bare, &setup.commands), 0, &lines[..next], &mut found);
         for branch in &setup.branches {
-            let parted = branch_time(&branch.parted).map_or(u64::MAX, |time| time.micros());
-            let is_shared = |text: &&String| Timed::parse(text).is_ok_and(|timed| timed.at.micros() < parted);
+            let forked_at = branch_time(&branch.forked_at).map_or(u64::MAX, |time| time.micros());
+            let is_shared = |text: &&String| Timed::parse(text).is_ok_and(|timed| timed.at.micros() < forked_at);
             let commands = Vec::from_iter(setup.commands.iter().filter(is_shared).chain(&branch.commands).cloned());
             let own = &lines[next..next + branch.commands.len()];
             self.bisect(

@@ -10,7 +10,7 @@ impl Registry {
     pub(crate) fn ranking(&self, setup: &Setup) -> Ranking {
         // `crash` is an alias, which only the model resolves.
         let may_crash =
-            |timed: Timed| matches!(timed.command, Command::Kill(_) | Command::Rolling(_) | Command::Own(_));
+            |timed: Timed| matches!(timed.command, Command::Kill(_) | Command::Rolling(_) | Command::Custom(_));
         let has_crashes = setup.commands.iter().flat_map(|text| Timed::parse(text)).any(may_crash);
         if !has_crashes || !self.has_failure_detector(&setup.protocol) {
             return Ranking::new(None, false);

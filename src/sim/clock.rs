@@ -65,7 +65,7 @@ pub struct Turn<T> {
     pub node: NodeId,
     /// How many times the node had stopped when it scheduled the turn. The turn is ignored if the node has stopped
     /// again since.
-    pub life: u16,
+    pub process_epoch: u16,
     /// The timer value to pass to the node's handler.
     pub timer: T,
 }

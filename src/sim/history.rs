@@ -45,8 +45,7 @@ pub struct Branch {
     /// All commands of the branch, including those from before it forked.
     pub commands: Vec<Timed>,
     /// When this branch forks from the current one.
-    #[doc(alias = "forked_at")]
-    pub parted: Instant,
+    pub forked_at: Instant,
     /// The latest time that this branch reached.
     pub seen: Instant,
 }
@@ -54,7 +53,7 @@ pub struct Branch {
 impl Branch {
     /// Returns the branch's commands from the fork onward.
     pub fn own_commands(&self) -> impl Iterator<Item = &Timed> {
-        self.commands.iter().filter(|timed| timed.at >= self.parted)
+        self.commands.iter().filter(|timed| timed.at >= self.forked_at)
     }
 }
 
@@ -69,7 +68,7 @@ fn update_fork_times(branches: &mut [Branch], present: &[Timed]) {
     for branch in branches {
         let common = common_prefix_len(&branch.commands, present);
         let next = [branch.commands.get(common), present.get(common)];
-        branch.parted = next.into_iter().flatten().map(|timed| timed.at).min().unwrap_or(branch.parted);
+        branch.forked_at = next.into_iter().flatten().map(|timed| timed.at).min().unwrap_or(branch.forked_at);
     }
 }
 
@@ -153,13 +152,13 @@ impl<P: Protocol> History<P> {
     /// that far.
     pub fn step(&mut self) -> bool {
         let look =
-            |s: &Simulation<P, Recorder>| (s.tally().sent, s.tally().delivered + s.tally().undeliverable, s.acted());
+            |s: &Simulation<P, Recorder>| (s.tally().sent, s.tally().delivered + s.tally().undeliverable, s.executed());
         let before = look(&self.simulation);
         let deadline = self.simulation.now() + self.simulation.interval() * MAX_STEP_ROUNDS;
         let mut unseen = 0;
         while look(&self.simulation) == before && unseen < MAX_STEP_EVENTS {
             unseen += 1;
-            if !self.simulation.happen(deadline) {
+            if !self.simulation.run_next(deadline) {
                 // The queue has already moved toward the deadline. Advance the clock to match first, or a checkpoint
                 // could have its queue ahead of its clock.
                 self.simulation.advance(deadline, u64::MAX);
@@ -181,9 +180,9 @@ impl<P: Protocol> History<P> {
     /// `at`.
     pub(crate) fn rewind(&mut self, at: Instant) {
         let now = self.simulation.now();
-        let place = self.checkpoints.partition_point(|checkpoint| checkpoint.run.now() <= at) - 1;
-        if at < now || self.checkpoints[place].run.now() > now {
-            self.go_to(place, self.simulation.commands().to_vec());
+        let index = self.checkpoints.partition_point(|checkpoint| checkpoint.run.now() <= at) - 1;
+        if at < now || self.checkpoints[index].run.now() > now {
+            self.go_to(index, self.simulation.commands().to_vec());
         }
     }
 
@@ -212,9 +211,9 @@ impl<P: Protocol> History<P> {
         self.simulation.check_growth(&command)?;
         if now < self.seen {
             let commands = self.simulation.commands().to_vec();
-            self.branches.push(Branch { commands, parted: now, seen: self.seen });
-            let acted = self.simulation.acted();
-            let mut future = self.simulation.commands()[..acted].to_vec();
+            self.branches.push(Branch { commands, forked_at: now, seen: self.seen });
+            let executed = self.simulation.executed();
+            let mut future = self.simulation.commands()[..executed].to_vec();
             future.extend(planned.iter().filter(|timed| timed.at > now).cloned());
             self.simulation.plan(future);
             self.forget_after(now);
@@ -240,9 +239,9 @@ impl<P: Protocol> History<P> {
         let commands = self.simulation.commands().to_vec();
         let entered = self.branches[branch].clone();
         let mut branches = std::mem::take(&mut self.branches);
-        branches[branch] = Branch { commands, parted: entered.parted, seen: self.seen };
+        branches[branch] = Branch { commands, forked_at: entered.forked_at, seen: self.seen };
         self.restore(entered.commands, branches, entered.seen);
-        self.seek(entered.parted);
+        self.seek(entered.forked_at);
     }
 
     /// Replaces all commands and branches. If that changes the past, restores the last checkpoint that is still valid.
@@ -250,9 +249,9 @@ impl<P: Protocol> History<P> {
         let common = common_prefix_len(self.simulation.commands(), &commands);
         // Keep no checkpoint after `seen`: a new command invalidates later checkpoints only if it runs before `seen`.
         let valid_until = commands.get(common).map_or(seen, |timed| timed.at.min(seen));
-        self.checkpoints.retain(|checkpoint| checkpoint.run.acted() <= common);
+        self.checkpoints.retain(|checkpoint| checkpoint.run.executed() <= common);
         self.forget_after(valid_until);
-        if self.simulation.acted() <= common && self.simulation.now() <= valid_until {
+        if self.simulation.executed() <= common && self.simulation.now() <= valid_until {
             self.simulation.plan(commands);
             self.due = self.due.max(self.simulation.now());
         } else {
@@ -263,14 +262,14 @@ impl<P: Protocol> History<P> {
     }
 
     /// Restores the checkpoint with the given index, and replaces its commands with `commands`.
-    fn go_to(&mut self, place: usize, commands: Vec<Timed>) {
-        self.simulation.clone_from(&self.checkpoints[place].run);
+    fn go_to(&mut self, index: usize, commands: Vec<Timed>) {
+        self.simulation.clone_from(&self.checkpoints[index].run);
         self.simulation.plan(commands);
     }
 
-    /// Discards the checkpoints after `parted`, and reschedules the next one.
-    fn forget_after(&mut self, parted: Instant) {
-        self.checkpoints.retain(|checkpoint| checkpoint.run.now() <= parted);
+    /// Discards the checkpoints after `forked_at`, and reschedules the next one.
+    fn forget_after(&mut self, forked_at: Instant) {
+        self.checkpoints.retain(|checkpoint| checkpoint.run.now() <= forked_at);
         let last = &self.checkpoints[self.checkpoints.len() - 1];
         self.due = last.run.now() + self.spacing;
     }

@@ -15,7 +15,7 @@
 //! `inbox` setting is the capacity of each of the three queues.
 
 use crate::knob::{Kind, Knob, Zero};
-use crate::protocol::{NodeId, Urgency, Wire};
+use crate::protocol::{NodeId, Priority, Wire};
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
@@ -106,7 +106,7 @@ struct Machine<T, M> {
     /// The number of timers in `waiting`. They do not count toward the inbox's capacity.
     timers: usize,
     /// The deferred message parts with their senders, as one stack per priority.
-    aside: [Vec<(NodeId, M)>; 2],
+    deferred: [Vec<(NodeId, M)>; 2],
     /// Whether the event that ends the current processing time is in the event queue.
     busy: bool,
     out_free: Instant,
@@ -128,11 +128,9 @@ struct WallClock {
 #[derive(Clone, Debug)]
 pub enum Waiting<T, M> {
     /// An unread message, identified by its slot among the messages in flight.
-    #[doc(alias = "Message")]
-    Letter(u32),
+    Message(u32),
     /// A deferred part of a message, with its sender.
-    #[doc(alias = "deferred message")]
-    Piece(NodeId, M),
+    DeferredPart(NodeId, M),
     /// A timer that came due while the process was paused. The number is how many times the node had stopped when it
     /// set the timer.
     Timer(u16, T),
@@ -201,7 +199,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Offers the message in the given slot to the inbox of `to`.
-    pub fn admit(&mut self, to: NodeId, place: u32) -> Admission {
+    pub fn admit(&mut self, to: NodeId, slot: u32) -> Admission {
         let (inbox, drop_oldest) = (self.inbox, self.drop_oldest);
         let handling = self.handling_of(to);
         let machine = &mut self.machines[to.index()];
@@ -210,14 +208,14 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         }
         let mut dropped = None;
         if machine.waiting.len() - machine.timers >= inbox {
-            let is_message = |waiting: &Waiting<T, M>| matches!(waiting, Waiting::Letter(_));
+            let is_message = |waiting: &Waiting<T, M>| matches!(waiting, Waiting::Message(_));
             let oldest = if drop_oldest { machine.waiting.iter().position(is_message) } else { None };
             match oldest.and_then(|index| machine.waiting.remove(index)) {
-                Some(Waiting::Letter(oldest)) => dropped = Some(oldest),
-                _ => return Admission::Drops(place),
+                Some(Waiting::Message(oldest)) => dropped = Some(oldest),
+                _ => return Admission::Drops(slot),
             }
         }
-        machine.waiting.push_back(Waiting::Letter(place));
+        machine.waiting.push_back(Waiting::Message(slot));
         if let Some(dropped) = dropped {
             return Admission::Drops(dropped);
         }
@@ -229,10 +227,10 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Queues a timer for later if the node is paused. Returns whether it did.
-    pub fn postpones(&mut self, node: NodeId, life: u16, timer: T) -> bool {
+    pub fn postpones(&mut self, node: NodeId, process_epoch: u16, timer: T) -> bool {
         let machine = &mut self.machines[node.index()];
         if machine.frozen {
-            machine.waiting.push_back(Waiting::Timer(life, timer));
+            machine.waiting.push_back(Waiting::Timer(process_epoch, timer));
             machine.timers += 1;
         }
         machine.frozen
@@ -244,12 +242,11 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Defers a part of a message from `from`. Returns `false`, and drops the part, if its queue is full.
-    #[doc(alias = "defer")]
-    pub fn put_aside(&mut self, node: NodeId, urgency: Urgency, from: NodeId, piece: M) -> bool {
-        let heap = &mut self.machines[node.index()].aside[urgency as usize];
+    pub fn defer(&mut self, node: NodeId, priority: Priority, from: NodeId, part: M) -> bool {
+        let heap = &mut self.machines[node.index()].deferred[priority as usize];
         let has_capacity = heap.len() < self.inbox;
         if has_capacity {
-            heap.push((from, piece));
+            heap.push((from, part));
         }
         has_capacity
     }
@@ -262,8 +259,8 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         if machine.frozen {
             return None;
         }
-        let piece = |heap: &mut Vec<_>| heap.pop().map(|(from, piece)| Waiting::Piece(from, piece));
-        let next = machine.waiting.pop_front().or_else(|| machine.aside.iter_mut().find_map(piece));
+        let part = |heap: &mut Vec<_>| heap.pop().map(|(from, part)| Waiting::DeferredPart(from, part));
+        let next = machine.waiting.pop_front().or_else(|| machine.deferred.iter_mut().find_map(part));
         machine.timers -= usize::from(matches!(next, Some(Waiting::Timer(..))));
         next
     }
@@ -306,7 +303,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         machine.frozen = false;
         machine.busy = false;
         machine.timers = 0;
-        machine.aside.iter_mut().for_each(Vec::clear);
+        machine.deferred.iter_mut().for_each(Vec::clear);
         std::mem::take(&mut machine.waiting)
     }
 
@@ -388,7 +385,7 @@ impl<T, M> Machine<T, M> {
             handling: None,
             waiting: VecDeque::new(),
             timers: 0,
-            aside: [const { Vec::new() }; 2],
+            deferred: [const { Vec::new() }; 2],
             busy: false,
             out_free: Instant::ZERO,
             in_free: Instant::ZERO,
@@ -396,7 +393,7 @@ impl<T, M> Machine<T, M> {
     }
 
     fn depth(&self) -> usize {
-        self.waiting.len() - self.timers + self.aside.iter().map(Vec::len).sum::<usize>()
+        self.waiting.len() - self.timers + self.deferred.iter().map(Vec::len).sum::<usize>()
     }
 }
 
@@ -443,7 +440,7 @@ mod tests {
     }
 
     #[test]
-    fn deferred_parts_follow_the_inbox_by_urgency_then_newest_first() {
+    fn deferred_parts_follow_the_inbox_by_priority_then_newest_first() {
         let node = NodeId::new(1);
         let mut machines = Machines::<(), &str> {
             handling: Duration::ZERO,
@@ -453,16 +450,16 @@ mod tests {
             buffer: 0,
             machines: vec![Machine::idle()],
         };
-        let mut put = |urgency, piece| machines.put_aside(node, urgency, node, piece);
-        assert!(put(Urgency::Plain, "dead") && put(Urgency::Urgent, "alive") && put(Urgency::Urgent, "alive later"));
-        assert!(!put(Urgency::Urgent, "too many"));
+        let mut put = |priority, part| machines.defer(node, priority, node, part);
+        assert!(put(Priority::Normal, "dead") && put(Priority::High, "alive") && put(Priority::High, "alive later"));
+        assert!(!put(Priority::High, "too many"));
         machines.freeze(node);
         assert_eq!(machines.admit(node, 7), Admission::Waits);
         machines.thaw(node);
         let mut taken = Vec::new();
         while machines.resume(node).is_some() {
             taken.push(match machines.next(node) {
-                Some(Waiting::Piece(_, piece)) => piece,
+                Some(Waiting::DeferredPart(_, part)) => part,
                 _ => "a letter",
             });
         }

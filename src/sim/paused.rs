@@ -23,7 +23,7 @@ pub(super) enum Instruction {
     /// Writes this value. Its version is assigned only when the node executes the write.
     Write(Rc<str>),
     /// A protocol-specific command, with the second node that it refers to.
-    Own(NodeId),
+    Custom(NodeId),
 }
 
 #[derive(Clone)]
@@ -50,7 +50,7 @@ impl From<Order<'_>> for Instruction {
             Order::Inject => Self::Inject,
             Order::Tell(update) => Self::Tell(update),
             Order::Remove => Self::Remove,
-            Order::Do(request) => Self::Own(request.other),
+            Order::Do(request) => Self::Custom(request.other),
         }
     }
 }
@@ -97,10 +97,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 let merged = self.protocol.next_merged_write(node, self.node(node));
                 self.injected_text.add(&word, merged)
             }
-            (Instruction::Own(other), Command::Own(own)) => {
-                Order::Do(Request { deed: &own.deed, other, words: &own.words })
+            (Instruction::Custom(other), Command::Custom(custom)) => {
+                Order::Do(Request { deed: &custom.deed, other, words: &custom.words })
             }
-            (Instruction::Own(_), _) => unreachable!("only a protocol's own command gives this instruction"),
+            (Instruction::Custom(_), _) => unreachable!("only a protocol's own command gives this instruction"),
         };
         if let Some(monitoring) = &mut self.monitoring {
             monitoring.command.id = CommandId(Some(command));

@@ -2,7 +2,7 @@
 
 use super::streams::TcpEvent;
 use super::{QueuedEvent, Simulation};
-use crate::observe::{Observer, Occasion};
+use crate::observe::{NodeEvent, Observer};
 use crate::protocol::{NodeId, Protocol, Start};
 use crate::time::Instant;
 
@@ -12,7 +12,7 @@ pub(super) enum RareEvent {
     /// `node` learns that its connection to `by` was refused or closed. Ignored if `node` has stopped since.
     Refused {
         node: NodeId,
-        life: u16,
+        process_epoch: u16,
         by: NodeId,
     },
     /// A rolling restart stops this node. The number is the command's index.
@@ -26,25 +26,25 @@ pub(super) enum RareEvent {
     /// The node's connection to `peer` has timed out.
     TimedOut {
         node: NodeId,
-        life: u16,
+        process_epoch: u16,
         peer: NodeId,
     },
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
-    pub(super) fn run_rare_event(&mut self, place: u32) {
+    pub(super) fn run_rare_event(&mut self, index: u32) {
         self.trace(|tracer, _| tracer.enter(None));
-        match self.rare_events.remove(place as usize) {
+        match self.rare_events.remove(index as usize) {
             rare_event @ (RareEvent::Refused { node, .. } | RareEvent::TimedOut { node, .. })
                 if self.is_frozen(node) =>
             {
                 self.hold_rare_event(node, rare_event);
             }
             RareEvent::Resume(node) => self.release_held(node, 0),
-            RareEvent::Refused { node, life, by } => self.report_refusal(node, life, by),
+            RareEvent::Refused { node, process_epoch, by } => self.report_refusal(node, process_epoch, by),
             RareEvent::Stop(node, command) => {
-                self.stop(node, Occasion::Killed);
+                self.stop(node, NodeEvent::Killed);
                 self.after_command(command);
             }
             RareEvent::Start(node, how, command) => {
@@ -53,14 +53,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 self.after_command(command);
             }
             RareEvent::Tcp(event) => self.run_tcp_event(event),
-            RareEvent::TimedOut { node, life, peer } => self.report_timeout(node, life, peer),
+            RareEvent::TimedOut { node, process_epoch, peer } => self.report_timeout(node, process_epoch, peer),
         }
     }
 
     /// Schedules a rare event for time `at`.
     #[inline(never)]
     pub(super) fn schedule_rare_event(&mut self, at: Instant, rare_event: RareEvent) {
-        let place = self.rare_events.insert(rare_event) as u32;
-        self.queue.push(at, QueuedEvent::RareEvent(place));
+        let index = self.rare_events.insert(rare_event) as u32;
+        self.queue.push(at, QueuedEvent::RareEvent(index));
     }
 }

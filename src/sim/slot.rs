@@ -37,15 +37,15 @@ impl<T: Copy> Slot<T> {
     /// Appends an event at microsecond `at % MICROS` of this slot, and returns a reference to it.
     #[inline(always)]
     pub fn push(&mut self, at: u32, item: T) -> &mut T {
-        let (micro, place) = (at as usize % MICROS, self.events.len() as u32);
+        let (micro, position) = (at as usize % MICROS, self.events.len() as u32);
         let (word, bit) = (&mut self.micros[micro / 64], 1 << (micro % 64));
         if *word & bit == 0 {
             *word |= bit;
             self.words |= 1 << (micro / 64);
-            self.ends[micro] = (place, place);
+            self.ends[micro] = (position, position);
         } else {
-            let last = std::mem::replace(&mut self.ends[micro].1, place);
-            self.events[last as usize].1 = place;
+            let last = std::mem::replace(&mut self.ends[micro].1, position);
+            self.events[last as usize].1 = position;
         }
         &mut self.events.push_mut((item, 0)).0
     }
@@ -83,16 +83,16 @@ impl<T: Copy> Slot<T> {
     pub fn visit(&self, mut limit: usize, mut visit: impl FnMut(usize, &T)) {
         for word in SetBits(self.words) {
             for bit in SetBits(self.micros[word]) {
-                let (mut place, last) = self.ends[64 * word + bit];
+                let (mut index, last) = self.ends[64 * word + bit];
                 loop {
                     let Some(left) = limit.checked_sub(1) else { return };
-                    let (item, next) = &self.events[place as usize];
+                    let (item, next) = &self.events[index as usize];
                     visit(64 * word + bit, item);
                     limit = left;
-                    if place == last {
+                    if index == last {
                         break;
                     }
-                    place = *next;
+                    index = *next;
                 }
             }
         }

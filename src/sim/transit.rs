@@ -4,7 +4,7 @@
 //! model, and is lost only if its connection times out.
 //! As between real nodes, each request has a connection of its own.
 
-use super::network::{Network, Verdict};
+use super::network::{Network, Transmission};
 use super::tcp::{Step, Transfer};
 use crate::dice::Dice;
 use crate::protocol::{Connection, NodeId};
@@ -93,7 +93,7 @@ impl<M: Clone> Transit<M> {
         let mut dice = Dice::from_key(self.rng_key, self.message_count);
         let mut held = Held { arrival: Arrival { from, to, message, reply_by: None }, transfer: None };
         let Some(terms) = stream else {
-            let Verdict::Arrives(delay) = self.network.verdict(from, to, false, &mut dice) else { return };
+            let Transmission::Arrives(delay) = self.network.transmission(from, to, false, &mut dice) else { return };
             if let Some(delay) = self.network.second_copy(from, to, &mut dice) {
                 let arrival = Arrival { message: held.arrival.message.clone(), ..held.arrival };
                 self.held.insert((now + delay, self.message_count), Held { arrival, transfer: None });

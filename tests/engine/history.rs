@@ -38,7 +38,7 @@ fn a_command_in_the_past_keeps_both_branches() {
 
     let branches = run.branches();
     assert_eq!(branches.len(), 1);
-    assert_eq!((branches[0].parted, branches[0].seen), (8e6, 20e6));
+    assert_eq!((branches[0].forked_at, branches[0].seen), (8e6, 20e6));
     run.enter(0).expect("branch 0 exists");
     assert_eq!(run.now(), second(8));
     run.advance(second(20), u64::MAX);

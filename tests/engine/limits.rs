@@ -104,7 +104,7 @@ fn belief_counts_stay_below_the_cluster_size() {
 fn a_branch_with_a_wrong_fork_time_can_still_be_entered() {
     let text = "gossip 8; nodes 18; seed 3; at 0s inject 1; branch 20s seen 1m; at 5s rolling 11 2 0ms 1h empty; at 20s anti-entropy on";
     let mut run = run(7, text);
-    assert_eq!(run.branches()[0].parted, 5e6);
+    assert_eq!(run.branches()[0].forked_at, 5e6);
     run.enter(0).expect("a branch");
     run.advance(second(30), u64::MAX);
     let mut straight =

@@ -72,8 +72,8 @@ fn a_flipped_bit_spreads_only_without_checksums() {
 #[test]
 fn a_rolling_restart_does_not_remove_a_corrupted_version() {
     let text = "nodes 20\nset checksum false\nat 0s inject 1\nat 0s corrupt 1\nat 30s rolling all 1 2s 1s empty";
-    let poisoned = run(100, text);
-    assert!((2..=20).all(|node| version(&*poisoned, node, 1) == 1 ^ 1 << 30));
+    let corrupted = run(100, text);
+    assert!((2..=20).all(|node| version(&*corrupted, node, 1) == 1 ^ 1 << 30));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::log::LogLine;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{NodeId, Protocol};
 use gossip_workshop::protocols::cassandra::Cassandra;
 use gossip_workshop::protocols::dynamo::Dynamo;
@@ -37,7 +37,7 @@ fn texts(run: &dyn Engine, kinds: &[&str]) -> Vec<String> {
 fn requests<P: Protocol>(text: &str, seconds: u64) -> RequestLog {
     let setup = scenario::read(&format!("gossip {VERSION}; protocol {}; {text}", P::INFO.name)).unwrap();
     let (settings, commands) = registry::prepare::<P>(&setup).unwrap();
-    let mut run = Simulation::<P, Bare>::new(settings, commands).unwrap();
+    let mut run = Simulation::<P, NoopObserver>::new(settings, commands).unwrap();
     run.advance(at(seconds), u64::MAX);
     run.requests()
 }

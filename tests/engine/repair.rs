@@ -4,8 +4,8 @@ use crate::sampling::only_rows;
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::kit::content::Content;
 use gossip_workshop::kit::repair::Exchange;
-use gossip_workshop::kit::table::{Keys, Table, Told};
-use gossip_workshop::observe::Bare;
+use gossip_workshop::kit::table::{Keys, Table, UpdateEntry};
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{NodeId, Protocol, Update};
 use gossip_workshop::protocols::anti_entropy::AntiEntropy;
 use gossip_workshop::protocols::mail::Mail;
@@ -28,7 +28,7 @@ fn setup(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Se
     }
 }
 
-fn begin<P: Protocol>(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Simulation<P, Bare> {
+fn begin<P: Protocol>(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Simulation<P, NoopObserver> {
     let (settings, commands) = prepare::<P>(&setup(nodes, seed, knobs, commands)).expect("a set-up that runs");
     Simulation::new(settings, commands).expect("a set-up that runs")
 }
@@ -63,8 +63,8 @@ fn converse(knobs: &[(&str, &str)], one: &mut Replica, two: &mut Replica) -> (us
     (messages, bytes, max_updates)
 }
 
-fn told(writer: u32, version: u32) -> Told<Content> {
-    Told { update: Update { subject: NodeId::new(writer), version }, says: Content::OLD }
+fn told(writer: u32, version: u32) -> UpdateEntry<Content> {
+    UpdateEntry { update: Update { subject: NodeId::new(writer), version }, payload: Content::OLD }
 }
 
 /// Returns a replica that has all updates of each `(writer, version)` in `heard`, up to that version.
@@ -82,7 +82,7 @@ fn heard() -> impl Strategy<Value = Vec<(u32, u32)>> {
 
 fn union(keys: u32, one: &Replica, two: &Replica) -> Replica {
     let mut union = one.clone();
-    two.rows().iter().for_each(|row| _ = union.take(&row.told(), Keys(keys), 0, ()));
+    two.rows().iter().for_each(|row| _ = union.take(&row.entry(), Keys(keys), 0, ()));
     union
 }
 

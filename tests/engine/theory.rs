@@ -63,7 +63,7 @@ fn completion_rounds_have_the_exact_distribution() {
         (Mode::Pull, 1000, 11, &[0.0081, 0.1364, 0.3330, 0.2813, 0.1442, 0.0601, 0.0232, 0.0087, 0.0032, 0.0012]),
     ];
     for (mode, n, first, odds) in table {
-        let got = theory::completion_odds(&rounds(mode, n, 1, 0.0)).unwrap();
+        let got = theory::completion_distribution(&rounds(mode, n, 1, 0.0)).unwrap();
         for (round, want) in (first..).zip(odds) {
             close(got[round], *want, HALF_A_DIGIT);
         }

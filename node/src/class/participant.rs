@@ -79,7 +79,7 @@ impl Participant {
             Transport::Phone(phone) => _ = phone.try_send(ServerEvent::message(line)),
             // Untrusted input may make the node panic. Treat that as a crash of this node alone.
             Transport::Here(node) if self.is_up => {
-                self.is_up = catch_unwind(AssertUnwindSafe(|| node.hear(now, line))).is_ok();
+                self.is_up = catch_unwind(AssertUnwindSafe(|| node.receive(now, line))).is_ok();
             }
             Transport::Here(_) | Transport::None => {}
         }

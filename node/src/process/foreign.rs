@@ -2,8 +2,8 @@
 
 use super::Process;
 use crate::http::Answer;
-use gossip_workshop::host::erased::Wish;
-use gossip_workshop::protocol::{Effectiveness, NodeId, Order, Update};
+use gossip_workshop::host::erased::HostEffect;
+use gossip_workshop::protocol::{DeliveryResult, NodeId, Order, Update};
 use gossip_workshop::protocols::recorded::report;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -37,14 +37,16 @@ impl Process {
         Ok(Answer::json(&json!({ "status": "merged", "current_state": current })))
     }
 
-    fn merge(&mut self, sender: NodeId, updates: &[Update]) -> Result<Effectiveness, String> {
+    fn merge(&mut self, sender: NodeId, updates: &[Update]) -> Result<DeliveryResult, String> {
         if updates.is_empty() {
-            return Ok(Effectiveness::default());
+            return Ok(DeliveryResult::default());
         }
         let (before, now, protocol) = (self.node.copy(), self.clock.now(), self.entry.info.name);
         let effect = self.try_to(|node| node.listen(now, sender, updates.to_vec()));
         // A program with its own message format may fail on JSON gossip. Roll it back instead of crashing the node.
-        if let Some(Wish::Fault(error)) = self.node.copy().wishes().iter().find(|wish| matches!(wish, Wish::Fault(_))) {
+        if let Some(HostEffect::Fault(error)) =
+            self.node.copy().take_effects().iter().find(|effect| matches!(effect, HostEffect::Fault(_)))
+        {
             self.node = before;
             return Err(format!("The program's on_message failed on a message of the form {{\"x1\": 3}}: {error}"));
         }
@@ -112,8 +114,8 @@ fn parse_gossip(body: &[u8], nodes: u32) -> Result<States, String> {
         Ok(node) if node > nodes && version > 0 => {
             Err(format!("Node {node} is over the limit of {nodes}. Restart the cluster with a larger --nodes."))
         }
-        Ok(_) if version >= Update::POISON => {
-            Err(format!("Version {version} is over the limit of {}.", Update::POISON - 1))
+        Ok(_) if version >= Update::CORRUPT_BIT => {
+            Err(format!("Version {version} is over the limit of {}.", Update::CORRUPT_BIT - 1))
         }
         Ok(node) => Ok((node, version)),
     };

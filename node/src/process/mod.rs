@@ -16,8 +16,8 @@ use crate::routes::{self, Asked, Question};
 use crate::startup;
 use foreign::States;
 use gossip_workshop::dice::{self, Purpose};
-use gossip_workshop::host::erased::{Entry, Member, Wish};
-use gossip_workshop::protocol::{Belief, Effectiveness, Means, NodeId, Note, Start, Update, Wire};
+use gossip_workshop::host::erased::{Entry, HostEffect, Member};
+use gossip_workshop::protocol::{Belief, DeliveryResult, Means, NodeId, Note, Start, Update, Wire};
 use gossip_workshop::protocols::recorded::report;
 use gossip_workshop::sim::network::Network;
 use gossip_workshop::sim::transit::{Arrival, StreamTerms, Transit};
@@ -294,16 +294,16 @@ impl Process {
     fn take_in(&mut self, from: u32, sent: u64, body: &[u8]) {
         self.has_had_contact = true;
         let now = self.clock.now();
-        if let Some(effect) = self.try_to(|node| node.hear(now, NodeId::new(from), body)) {
+        if let Some(effect) = self.try_to(|node| node.receive(now, NodeId::new(from), body)) {
             self.heard(from, sent, effect);
         }
     }
 
     /// Reports a received message and its effects, and then carries out the protocol's outputs.
-    fn heard(&mut self, from: u32, sent: u64, effect: Effectiveness) {
-        let (notes, wishes) = split_outputs(self.node.wishes());
+    fn heard(&mut self, from: u32, sent: u64, effect: DeliveryResult) {
+        let (notes, take_effects) = split_outputs(self.node.take_effects());
         self.tell(self.clock.now().wall.micros(), &notes, Some(report::hears(from, sent, effect, &notes)));
-        wishes.into_iter().for_each(|wish| self.perform(wish));
+        take_effects.into_iter().for_each(|effect| self.perform(effect));
     }
 
     /// Runs `act`, which handles untrusted input. If it panics, restores the protocol's previous state and returns
@@ -318,26 +318,26 @@ impl Process {
 
     /// Carries out the protocol's pending outputs and reports its events. Returns those events.
     fn carry_out(&mut self) -> Vec<Note> {
-        let (notes, wishes) = split_outputs(self.node.wishes());
+        let (notes, take_effects) = split_outputs(self.node.take_effects());
         self.tell(self.clock.now().wall.micros(), &notes, report::does(&notes));
-        wishes.into_iter().for_each(|wish| self.perform(wish));
+        take_effects.into_iter().for_each(|effect| self.perform(effect));
         notes
     }
 
-    fn perform(&mut self, wish: Wish) {
-        match wish {
-            Wish::Send { to, bytes, wire, stream, tells } => self.send(to, &bytes, wire, stream, &tells),
-            Wish::Say(answer) => say!("Node {}: {answer}", self.me),
-            Wish::Quit => {
+    fn perform(&mut self, effect: HostEffect) {
+        match effect {
+            HostEffect::Send { to, bytes, wire, stream, tells } => self.send(to, &bytes, wire, stream, &tells),
+            HostEffect::Reply(answer) => say!("Node {}: {answer}", self.me),
+            HostEffect::Quit => {
                 say!("Node {} left the cluster.", self.me);
                 self.tell(self.clock.now().wall.micros(), &[], Some("leaves".into()));
                 self.is_over = true;
             }
-            Wish::Fault(why) => {
+            HostEffect::Fault(why) => {
                 self.crash = Some(format!("Node {} crashed: {why}", self.me));
                 self.is_over = true;
             }
-            Wish::Note(_) => {}
+            HostEffect::Note(_) => {}
         }
     }
 
@@ -439,14 +439,14 @@ impl Process {
 }
 
 /// Splits the protocol's outputs into events to report and actions to carry out.
-fn split_outputs(wishes: Vec<Wish>) -> (Vec<Note>, Vec<Wish>) {
+fn split_outputs(take_effects: Vec<HostEffect>) -> (Vec<Note>, Vec<HostEffect>) {
     let mut notes = Vec::new();
-    let rest = wishes.into_iter().filter_map(|wish| match wish {
-        Wish::Note(note) => {
+    let rest = take_effects.into_iter().filter_map(|effect| match effect {
+        HostEffect::Note(note) => {
             notes.push(note);
             None
         }
-        wish => Some(wish),
+        effect => Some(effect),
     });
     let rest = rest.collect();
     (notes, rest)

@@ -65,7 +65,7 @@ impl Writes {
 
     /// Records a version that an earlier process wrote.
     pub fn observe_earlier(&mut self, version: u32, holder: NodeId) {
-        if version.saturating_add(self.count) < Update::POISON {
+        if version.saturating_add(self.count) < Update::CORRUPT_BIT {
             self.earlier = self.earlier.max(Some((version, holder)));
         }
     }
@@ -83,7 +83,7 @@ impl Writes {
 impl Process {
     /// Handles `POST /update`.
     pub(super) fn update(&mut self) -> Answer {
-        if self.writes.base + self.writes.count + 1 >= Update::POISON {
+        if self.writes.base + self.writes.count + 1 >= Update::CORRUPT_BIT {
             return Answer::refuse(400, "This node has reached the highest possible version.");
         }
         self.writes.first_at.get_or_insert(self.clock.now().steady.micros());

@@ -2,7 +2,7 @@
 
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::host::{Host, Times};
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Effect, NodeId, Order, Protocol, Start};
 use gossip_workshop::protocols::anti_entropy::AntiEntropy;
 use gossip_workshop::protocols::central::Central;
@@ -44,8 +44,8 @@ impl<P: Protocol> World<P> {
     }
 
     fn collect(&mut self, node: usize) {
-        for wish in self.hosts[node].wishes() {
-            if let Effect::Send(to, message) = wish {
+        for effect in self.hosts[node].take_effects() {
+            if let Effect::Send(to, message) = effect {
                 self.sent += 1;
                 self.in_flight.push_back((NodeId::at(node), to, message));
             }
@@ -76,7 +76,7 @@ fn compare<P: Protocol>() {
     let setup =
         Setup { protocol: name.into(), nodes: NODES.to_string(), seed: seed.to_string(), knobs, ..Setup::default() };
     let (settings, _) = prepare::<P>(&setup).unwrap_or_else(|problems| panic!("{name}: {problems:?}"));
-    let mut simulation = Simulation::<P, Bare>::new(settings.clone(), Vec::new()).expect("a run");
+    let mut simulation = Simulation::<P, NoopObserver>::new(settings.clone(), Vec::new()).expect("a run");
     simulation.advance(WRITES, u64::MAX);
     simulation.command("inject 2").expect("a write");
     simulation.advance(ENDS, u64::MAX);

@@ -2,7 +2,7 @@
 
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::knob::Problem;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{
     Alarm, Connection, Context, Info, MessageKind, NodeId, Order, Protocol, Shape, Start, View, Wire,
 };
@@ -98,7 +98,7 @@ fn setup(loss: &str, latency: &str, seed: u32) -> Setup {
 
 fn simulated(setup: &Setup) -> Arrivals {
     let (settings, commands) = prepare::<Exchange>(setup).unwrap();
-    let mut simulation = Simulation::<Exchange, Bare>::new(settings, commands).unwrap();
+    let mut simulation = Simulation::<Exchange, NoopObserver>::new(settings, commands).unwrap();
     simulation.advance(Instant::ZERO + DEADLINE * 3, u64::MAX);
     [PEER, ASKER].map(|node| *simulation.node(node))
 }

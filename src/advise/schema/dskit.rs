@@ -4,7 +4,7 @@
 //! `ring/lifecycler.go`, and `IsHeartbeatHealthy` in `ring/model.go`.
 
 use super::matcher::{DECISIVE, Dependency, Matcher, Ring};
-use super::product::{Key, Own, Product, ignored, own, proposed, turns};
+use super::product::{BuiltInValue, Key, Product, ignored, own, proposed, turns};
 use super::values::go_duration;
 use crate::advise::messages::{self, JOINING, LEAVING, NAME, OVERLOAD, SECRET, UNRELATED, fill};
 use crate::time::Duration;
@@ -68,7 +68,7 @@ const KEYS: &[Key] = &[
 ];
 
 /// dskit's memberlist defaults. dskit opens a TCP connection for each packet, and therefore probes rarely.
-pub const DEFAULTS: &[Own] = &[
+pub const DEFAULTS: &[BuiltInValue] = &[
     own("probe-interval", |_| "5s".into()),
     own("probe-timeout", |_| "2s".into()),
     own("suspicion-mult", |_| "4".into()),

@@ -24,7 +24,7 @@ mod values;
 pub use consul::tunes_only_wan;
 pub use identify::{Candidate, Identification, Signature};
 pub use matcher::{Dependency, Matcher, Ring, Schema, Source};
-pub use product::{Key, Own, Product, Role};
+pub use product::{BuiltInValue, Key, Product, Role};
 pub use reading::{Fate, Line, Reading};
 pub use redis::{REPLICAS_FLAG, size_problem};
 pub use values::as_typed;

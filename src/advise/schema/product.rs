@@ -22,7 +22,7 @@ pub struct Product {
     /// The product's gossip-related configuration keys.
     pub keys: &'static [Key],
     /// The product's built-in values for simulator settings.
-    pub own: &'static [Own],
+    pub own: &'static [BuiltInValue],
 }
 
 /// A configuration key of a product.
@@ -53,8 +53,7 @@ pub enum Role {
 
 /// A product's built-in value for a simulator setting: either a default or a hard-coded constant.
 #[derive(Clone, Copy, Debug)]
-#[doc(alias = "built-in value")]
-pub struct Own {
+pub struct BuiltInValue {
     /// The name of the simulator setting.
     pub knob: &'static str,
     /// Returns the value for a cluster with the given number of members.
@@ -77,14 +76,13 @@ pub(super) const fn ignored(name: &'static str, why: &'static str) -> Key {
     Key { name, role: Role::Ignored(why) }
 }
 
-pub(super) const fn own(knob: &'static str, value: fn(u32) -> String) -> Own {
-    Own { knob, value }
+pub(super) const fn own(knob: &'static str, value: fn(u32) -> String) -> BuiltInValue {
+    BuiltInValue { knob, value }
 }
 
 impl Product {
     /// Returns the configurable keys that map directly to a simulator setting, as pairs of key and setting.
-    #[doc(alias = "configurable")]
-    pub fn turnable(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+    pub fn configurable(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.keys.iter().filter_map(|key| match key.role {
             Role::Turns(knob) | Role::Milliseconds(knob) => Some((key.name, knob)),
             _ => None,

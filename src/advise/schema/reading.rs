@@ -64,13 +64,12 @@ pub enum Fate {
 
 impl Reading {
     /// Returns each applied key, as the input spells it, with the setting that it configures.
-    #[doc(alias = "applied")]
-    pub fn turned(&self) -> Vec<(&str, &'static str)> {
-        let turned = |line: &Line| match line.fate {
+    pub fn applied(&self) -> Vec<(&str, &'static str)> {
+        let applied = |line: &Line| match line.fate {
             Fate::Used { knob } if knob != GOSSIP_SWITCH => Some(knob),
             _ => None,
         };
-        self.lines.iter().filter_map(|line| Some((line.key.as_str(), turned(line)?))).collect()
+        self.lines.iter().filter_map(|line| Some((line.key.as_str(), applied(line)?))).collect()
     }
 
     /// Returns the probe interval and the probe timeout. `change` optionally overrides one setting first.
@@ -103,7 +102,9 @@ impl Reading {
     /// Returns the settings that the product hard-codes, for a cluster of `members` nodes.
     pub fn fixed(&self, members: u32) -> BTreeMap<String, String> {
         let mut fixed = self.product.own_knobs(members);
-        fixed.retain(|knob, _| !self.knobs.contains_key(knob) && self.product.turnable().all(|(_, one)| one != knob));
+        fixed.retain(|knob, _| {
+            !self.knobs.contains_key(knob) && self.product.configurable().all(|(_, one)| one != knob)
+        });
         fixed
     }
 

@@ -6,7 +6,7 @@
 use super::dskit::{self, RingKeys};
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Own, Product, own};
+use super::product::{BuiltInValue, Product, own};
 use crate::advise::messages;
 use crate::advise::unwrap::{Program, Version};
 use crate::knob::joined;
@@ -29,13 +29,13 @@ const SIGNATURE: Signature = Signature {
     ..Signature::BLANK
 };
 
-const OVERRIDES: &[Own] = &[
+const OVERRIDES: &[BuiltInValue] = &[
     own("gossip-interval", |_| "1s".into()),
     own("gossip-nodes", |_| "2".into()),
     own("retransmit-mult", |_| "2".into()),
     own("compression", |_| "false".into()),
 ];
-const DEFAULTS: [Own; dskit::DEFAULTS.len() + OVERRIDES.len()] = joined(dskit::DEFAULTS, OVERRIDES);
+const DEFAULTS: [BuiltInValue; dskit::DEFAULTS.len() + OVERRIDES.len()] = joined(dskit::DEFAULTS, OVERRIDES);
 
 pub const SCHEMA: Schema = Schema {
     product: Product { name: "tempo", label: "Tempo", marks: SIGNATURE.marks, own: &DEFAULTS, ..dskit::PRODUCT },

@@ -4,7 +4,7 @@ mod folder;
 mod input;
 mod report;
 
-use crate::advise::{Config, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
+use crate::advise::{Config, NETWORK_PROFILES, Question, STUDY_METRICS, Search, Stage, Study};
 use crate::cli::args::Advise;
 use crate::cli::each::{SeedResult, Shard};
 use crate::cli::output::write_json;
@@ -44,7 +44,8 @@ fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> 
     let reading = &config.reading;
     let nodes = args.nodes.unwrap_or(DEFAULT_NODES);
     config.check_size(nodes).map_err(|problem| vec![problem])?;
-    let place = PLACES.iter().find(|place| place.name == args.place).expect("the command line knows the places");
+    let place =
+        NETWORK_PROFILES.iter().find(|place| place.name == args.place).expect("the command line knows the places");
     let question = Question { reading, members: nodes, place, pause: args.pause };
     let runs = args.runs.unwrap_or_else(|| Search::usual_crashes(nodes));
     let mut study = Study::new(config, &question, runs);

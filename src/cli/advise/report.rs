@@ -170,7 +170,7 @@ fn bytes(answer: &Answer) -> f64 {
 
 fn false_positives(answer: &Answer) -> String {
     let pauses = answer.false_verdicts.map_or(0, |verdicts| verdicts.count);
-    format!("{:.0} of {pauses} runs", answer.buried.unwrap_or_default() * pauses as f64)
+    format!("{:.0} of {pauses} runs", answer.false_positive_rate.unwrap_or_default() * pauses as f64)
 }
 
 fn number(seconds: f64) -> String {

@@ -2,7 +2,7 @@
 
 use super::Reports;
 use super::graph::{Edge, EdgeStyle, Graph, Layout, LegendEntry, Vertex};
-use crate::observe::recorder::Story;
+use crate::observe::recorder::UpdateSpread;
 use crate::protocol::NodeId;
 use crate::sim::query::{Truth, World};
 use crate::time::Instant;
@@ -16,8 +16,8 @@ const LEGEND: [LegendEntry; 2] = [
 impl Reports<'_> {
     pub(super) fn broadcast(&self, focus: &[NodeId], since: Option<Instant>) -> Graph {
         let world = self.present;
-        let story = world.recorder().watched_story();
-        let parents = story.map_or_else(|| vec![NodeId::NOBODY; world.settings().nodes as usize], |s| self.parents(s));
+        let spread = world.recorder().watched_spread();
+        let parents = spread.map_or_else(|| vec![NodeId::NOBODY; world.settings().nodes as usize], |s| self.parents(s));
         let nodes = select(world, &parents, focus);
         let vertex = |&node: &NodeId| {
             let parent = Some(parents[node.index()]).filter(|parent| nodes.contains(parent));
@@ -25,14 +25,14 @@ impl Reports<'_> {
         };
         let (vertices, omitted) = (nodes.iter().map(vertex).collect(), parents.len() - nodes.len());
         let mut graph = Graph { layout: Layout::Tree, vertices, omitted, ..Graph::default() };
-        let Some(story) = story else { return graph };
+        let Some(spread) = spread else { return graph };
         for (index, &node) in nodes.iter().enumerate() {
             graph
                 .edges
-                .extend(nodes[..index].iter().filter_map(|&other| link(world, story, [other, node], focus, since)));
+                .extend(nodes[..index].iter().filter_map(|&other| link(world, spread, [other, node], focus, since)));
         }
         if !world.mechanisms().tree_repairs.is_empty() {
-            for message in repairs(world, story, &nodes, since.unwrap_or(world.now())) {
+            for message in repairs(world, spread, &nodes, since.unwrap_or(world.now())) {
                 // The message's arrow replaces the lazy link that it travels on.
                 graph.edges.retain(|edge| edge.style != EdgeStyle::Dotted || !same_ends(edge, &message));
                 graph.edges.push(message);
@@ -44,13 +44,13 @@ impl Reports<'_> {
 
     /// Returns each node's parent in the layout. A protocol that maintains a tree is laid out along the route of the
     /// origin's previous update, so that nodes keep their places while the tree breaks and heals.
-    fn parents(&self, story: &Story) -> Vec<NodeId> {
+    fn parents(&self, spread: &UpdateSpread) -> Vec<NodeId> {
         let origin = self.present.origin().filter(|_| !self.present.mechanisms().tree_repairs.is_empty());
-        let past = origin.map(|origin| self.past.rewind(story.heard[origin.index()].min(self.present.now())));
+        let past = origin.map(|origin| self.past.rewind(spread.heard[origin.index()].min(self.present.now())));
         let previous = past.as_deref().filter(|past| past.origin() == origin);
-        let previous = previous.and_then(|past| past.recorder().watched_story()).unwrap_or(story);
-        let mut parents = vec![NodeId::NOBODY; story.parent.len()];
-        for route in [previous, story] {
+        let previous = previous.and_then(|past| past.recorder().watched_spread()).unwrap_or(spread);
+        let mut parents = vec![NodeId::NOBODY; spread.parent.len()];
+        for route in [previous, spread] {
             for (node, &parent) in self.present.nodes().zip(&route.parent) {
                 // A node that lost its disk can learn the update again from its own descendant.
                 if parents[node.index()] == NodeId::NOBODY && ancestry(&parents, parent).all(|above| above != node) {
@@ -91,7 +91,7 @@ fn select(world: &dyn World, parents: &[NodeId], focus: &[NodeId]) -> Vec<NodeId
 /// Returns the edge between two nodes: an arrow if the update traveled along it, or else their eager or lazy link.
 fn link(
     world: &dyn World,
-    story: &Story,
+    spread: &UpdateSpread,
     [a, b]: [NodeId; 2],
     focus: &[NodeId],
     since: Option<Instant>,
@@ -99,14 +99,15 @@ fn link(
     let is_broken = [a, b].iter().any(|end| world.truth(*end) == Truth::Crashed);
     let solid = if is_broken { EdgeStyle::Broken } else { EdgeStyle::Solid };
     let directions = [(a, b), (b, a)];
-    if let Some((from, to)) = directions.into_iter().find(|(from, to)| story.parent[to.index()] == *from) {
-        let is_new = !is_broken && since.is_some_and(|since| story.heard[to.index()] >= since);
+    if let Some((from, to)) = directions.into_iter().find(|(from, to)| spread.parent[to.index()] == *from) {
+        let is_new = !is_broken && since.is_some_and(|since| spread.heard[to.index()] >= since);
         return Some(Edge::arrow(from, to, if is_new { EdgeStyle::Lit } else { solid }));
     }
-    let can_repair = !is_broken && world.knows(a, story.update) != world.knows(b, story.update);
+    let can_repair = !is_broken && world.knows(a, spread.update) != world.knows(b, spread.update);
     // Each end has its own view of whether a link is eager or lazy. If only one end has the update, that end's view
     // decides what is sent.
-    let decides = |node| if can_repair { world.knows(node, story.update) } else { world.truth(node) != Truth::Crashed };
+    let decides =
+        |node| if can_repair { world.knows(node, spread.update) } else { world.truth(node) != Truth::Crashed };
     let links = directions.into_iter().filter(|(from, _)| decides(*from));
     let links = links.filter_map(|(from, to)| world.links(from).into_iter().find(|(peer, _)| *peer == to));
     if links.map(|(_, is_eager)| is_eager).max()? {
@@ -117,13 +118,13 @@ fn link(
 }
 
 /// Returns the latest repair message between each pair of nodes of which just one had the update.
-fn repairs(world: &dyn World, story: &Story, nodes: &[NodeId], since: Instant) -> Vec<Edge> {
+fn repairs(world: &dyn World, spread: &UpdateSpread, nodes: &[NodeId], since: Instant) -> Vec<Edge> {
     let kinds = world.kinds();
     let mut edges: Vec<Edge> = Vec::new();
     // Skip a reply that is sent at this very instant, because it would hide the message that has just arrived.
     for flight in world.recorder().flights(since).filter(|flight| flight.sent < world.now()) {
         let (kind, ends) = (kinds[usize::from(flight.kind)], [flight.from, flight.to]);
-        let had_update = ends.map(|end| story.heard[end.index()] <= flight.sent);
+        let had_update = ends.map(|end| spread.heard[end.index()] <= flight.sent);
         if world.mechanisms().tree_repairs.contains(&kind.name)
             && had_update[0] != had_update[1]
             && ends.iter().all(|end| nodes.contains(end) && world.truth(*end) != Truth::Crashed)

@@ -67,7 +67,7 @@ pub struct LineView {
 pub(in crate::engine) struct Position<'a> {
     now: Instant,
     events: u64,
-    acted: usize,
+    executed: usize,
     commands: &'a [Timed],
     settings: &'a Settings,
     listings: &'static [Listing],
@@ -89,7 +89,7 @@ impl<P: Protocol> Followed for Simulation<P, Recorder> {
         Position {
             now: self.now(),
             events: self.tally().events,
-            acted: self.acted(),
+            executed: self.executed(),
             commands: self.commands(),
             settings: self.settings(),
             listings: self.protocol().reporter().listings(),
@@ -97,7 +97,7 @@ impl<P: Protocol> Followed for Simulation<P, Recorder> {
     }
 
     fn process(&self, node: NodeId) -> Option<(u16, Vec<Countdown>)> {
-        (self.has_node(node) && self.is_up(node)).then(|| (self.life(node), self.countdowns(node)))
+        (self.has_node(node) && self.is_up(node)).then(|| (self.process_epoch(node), self.countdowns(node)))
     }
 
     fn follow(&mut self, node: NodeId) {
@@ -116,7 +116,7 @@ impl<P: Protocol> Followed for Simulation<P, Recorder> {
         if self.now() < goal.now && self.advance(just_before, max_events) >= max_events {
             return false;
         }
-        while (self.tally().events < goal.events || self.acted() < goal.acted) && self.happen(goal.now) {}
+        while (self.tally().events < goal.events || self.executed() < goal.executed) && self.run_next(goal.now) {}
         true
     }
 }
@@ -126,9 +126,9 @@ impl Position<'_> {
     fn leads_to(&self, goal: &Self) -> bool {
         self.now <= goal.now
             && self.events <= goal.events
-            && self.acted <= goal.acted
-            && self.commands[..self.acted] == goal.commands[..self.acted]
-            && goal.commands.get(self.acted).is_none_or(|next| next.at >= self.now)
+            && self.executed <= goal.executed
+            && self.commands[..self.executed] == goal.commands[..self.executed]
+            && goal.commands.get(self.executed).is_none_or(|next| next.at >= self.now)
     }
 
     /// Returns the earliest time at which a line can have run and still be highlighted.
@@ -185,10 +185,13 @@ impl CodeTrace {
             return None;
         }
         let follower = replay.follower()?;
-        let (life, countdowns) = present.process(self.node).unzip();
+        let (process_epoch, countdowns) = present.process(self.node).unzip();
         let countdown = countdowns.into_iter().flatten().min_by_key(|countdown| countdown.ends);
         let views = goal.listings.iter().zip(&follower.cursors).map(|(listing, cursor)| {
-            let highlight = cursor.latest.as_ref().filter(|latest| latest.at >= horizon && life == Some(follower.life));
+            let highlight = cursor
+                .latest
+                .as_ref()
+                .filter(|latest| latest.at >= horizon && process_epoch == Some(follower.process_epoch));
             view(listing, highlight, countdown.as_ref(), &goal)
         });
         Some(views.collect())

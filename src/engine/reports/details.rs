@@ -8,8 +8,8 @@ use crate::engine::inspector::MindView;
 use crate::engine::log::LogLine;
 use crate::engine::{NodeView, frame};
 use crate::observe::recorder::{Event, Line};
-use crate::observe::{Fate, Flight, Occasion, Stall};
-use crate::protocol::{Belief, Effectiveness, Known, Limit, Means, NodeId, Update};
+use crate::observe::{Fate, Flight, NodeEvent, Stall};
+use crate::protocol::{Belief, DeliveryResult, Known, Limit, Means, NodeId, Update};
 use crate::report::listing::timer_id;
 use crate::report::{FAILOVER_TIMED_OUT, Fact, default_id};
 use crate::sim::query::World;
@@ -268,11 +268,11 @@ impl Reports<'_> {
         let (belief, source) = match event {
             Event::Accused(belief) => (Some(*belief), NodeId::NOBODY),
             Event::Believed(belief, source) => (Some(*belief), *source),
-            Event::Befell(Occasion::Joined(seed)) => (None, *seed),
+            Event::Node(NodeEvent::Joined(seed)) => (None, *seed),
             _ => (None, NodeId::NOBODY),
         };
         let update = match event {
-            Event::Learned(update, _) | Event::Befell(Occasion::Forgot(update)) => Some(named(self.present, *update)),
+            Event::Learned(update, _) | Event::Node(NodeEvent::Forgot(update)) => Some(named(self.present, *update)),
             _ => None,
         };
         let message_kind = if let Event::Message(kind, ..) = event { Some(*kind) } else { None };
@@ -283,7 +283,7 @@ impl Reports<'_> {
     /// `since`.
     pub fn frame_updates(&self, since: Instant) -> FrameUpdates {
         let world = self.present;
-        let watched = world.recorder().watched_story().map(|story| world.update_name(story.update));
+        let watched = world.recorder().watched_spread().map(|spread| world.update_name(spread.update));
         let mut updates = FrameUpdates { watched_name: watched, limits: self.limits(), ..FrameUpdates::default() };
         let mut told: Vec<Update> = Vec::new();
         for flight in frame::drawn_flights(world.recorder(), since).0 {
@@ -333,8 +333,8 @@ fn event_id(line: &Line) -> EventId {
         Event::Command(_) if line.peer != NodeId::NOBODY => EventId::CommandLost,
         Event::Command(_) if line.node != NodeId::NOBODY => EventId::CommandWaits,
         Event::Command(_) => EventId::Command,
-        Event::Befell(Occasion::Said(_)) if line.node == NodeId::NOBODY => EventId::CommandRefused,
-        Event::Befell(occasion) => occasion_id(occasion),
+        Event::Node(NodeEvent::Replied(_)) if line.node == NodeId::NOBODY => EventId::CommandRefused,
+        Event::Node(node_event) => node_event_id(node_event),
         Event::Accused(belief) | Event::Believed(belief, _) => match belief {
             Belief::Unknown => EventId::Forgot,
             Belief::Alive => EventId::MarkedAlive,
@@ -346,11 +346,11 @@ fn event_id(line: &Line) -> EventId {
         Event::Learned(_, Means::Rumor) => EventId::Learned,
         Event::Learned(_, Means::Repair) => EventId::Repaired,
         Event::Message(_, fate, effect) => match fate {
-            Fate::Arrives if effect.has(Effectiveness::USEFUL) => EventId::Useful,
-            Fate::Arrives if effect.has(Effectiveness::REDUNDANT) => EventId::Redundant,
+            Fate::Arrives if effect.has(DeliveryResult::USEFUL) => EventId::Useful,
+            Fate::Arrives if effect.has(DeliveryResult::REDUNDANT) => EventId::Redundant,
             Fate::Arrives => EventId::Arrived,
-            Fate::Cut if effect.has(Effectiveness::WAITS) => EventId::MessageWaits,
-            Fate::Lost if effect.has(Effectiveness::CLOSED) => EventId::ConnectionClosed,
+            Fate::Cut if effect.has(DeliveryResult::WAITS) => EventId::MessageWaits,
+            Fate::Lost if effect.has(DeliveryResult::CLOSED) => EventId::ConnectionClosed,
             Fate::Lost => EventId::Lost,
             Fate::Down => EventId::ReceiverDown,
             Fate::Cut => EventId::Partitioned,
@@ -359,20 +359,20 @@ fn event_id(line: &Line) -> EventId {
     }
 }
 
-fn occasion_id(occasion: &Occasion) -> EventId {
-    match occasion {
-        Occasion::Killed => EventId::Killed,
-        Occasion::Failed(_) => EventId::Failed,
-        Occasion::Said(text) if &**text == FAILOVER_TIMED_OUT => EventId::FailoverTimedOut,
-        Occasion::Said(_) => EventId::Replied,
-        Occasion::Left => EventId::Left,
-        Occasion::Joined(_) => EventId::Joined,
-        Occasion::Restarted => EventId::Restarted,
-        Occasion::Wiped => EventId::Wiped,
-        Occasion::Forgot(_) => EventId::Purged,
-        Occasion::Serves(true) => EventId::Accepting,
-        Occasion::Serves(false) => EventId::Rejecting,
-        Occasion::TookOver { .. } => EventId::Takeover,
-        Occasion::Asked(_) => EventId::Asked,
+fn node_event_id(node_event: &NodeEvent) -> EventId {
+    match node_event {
+        NodeEvent::Killed => EventId::Killed,
+        NodeEvent::Failed(_) => EventId::Failed,
+        NodeEvent::Replied(text) if &**text == FAILOVER_TIMED_OUT => EventId::FailoverTimedOut,
+        NodeEvent::Replied(_) => EventId::Replied,
+        NodeEvent::Left => EventId::Left,
+        NodeEvent::Joined(_) => EventId::Joined,
+        NodeEvent::Restarted => EventId::Restarted,
+        NodeEvent::Wiped => EventId::Wiped,
+        NodeEvent::Forgot(_) => EventId::Purged,
+        NodeEvent::Serves(true) => EventId::Accepting,
+        NodeEvent::Serves(false) => EventId::Rejecting,
+        NodeEvent::TookOver { .. } => EventId::Takeover,
+        NodeEvent::Asked(_) => EventId::Asked,
     }
 }

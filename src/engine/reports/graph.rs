@@ -206,9 +206,9 @@ impl Vertex {
 
     /// Returns a vertex for `node`, whose status shows whether the node has the highlighted update.
     pub(super) fn informed(world: &dyn World, node: NodeId, since: Option<Instant>) -> Self {
-        let status = match world.recorder().watched_story() {
-            Some(story) if !world.knows(node, story.update) => Status::Stale,
-            Some(story) if since.is_some_and(|since| story.heard[node.index()] >= since) => Status::New,
+        let status = match world.recorder().watched_spread() {
+            Some(spread) if !world.knows(node, spread.update) => Status::Stale,
+            Some(spread) if since.is_some_and(|since| spread.heard[node.index()] >= since) => Status::New,
             _ => Status::Current,
         };
         Self::disc(world, node, status)

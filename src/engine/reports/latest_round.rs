@@ -33,11 +33,11 @@ impl Reports<'_> {
     pub fn latest_round(&self, limit: usize) -> Vec<RoundMessage> {
         let world = self.present;
         let Some(interval) = world.mechanisms().gossip_interval else { return Vec::new() };
-        let Some(story) = world.recorder().watched_story() else { return Vec::new() };
-        let Some(tally) = world.tally().of(story.update) else { return Vec::new() };
+        let Some(spread) = world.recorder().watched_spread() else { return Vec::new() };
+        let Some(tally) = world.tally().of(spread.update) else { return Vec::new() };
         let since = earlier(world.now(), interval);
         // Before the write, `carries` referred to the previous update.
-        let is_wanted = |flight: &&Flight| flight.carries() && flight.sent > tally.born && flight.arrives > since;
+        let is_wanted = |flight: &&Flight| flight.carries() && flight.sent > tally.written_at && flight.arrives > since;
         let mut messages = Vec::new();
         for flight in world.recorder().flights(since).filter(is_wanted) {
             if messages.len() == limit {
@@ -45,10 +45,10 @@ impl Reports<'_> {
             }
             let receiver = flight.to.index();
             let is_first = if flight.has_ended() {
-                let heard_at = story.heard[receiver];
-                story.parent[receiver] == flight.from && heard_at >= flight.arrives
+                let heard_at = spread.heard[receiver];
+                spread.parent[receiver] == flight.from && heard_at >= flight.arrives
             } else {
-                !world.knows(flight.to, story.update)
+                !world.knows(flight.to, spread.update)
             };
             messages.push(RoundMessage {
                 from: flight.from,

@@ -28,7 +28,7 @@ impl Reports<'_> {
         let omitted = count as usize - nodes.len();
         let layout = match shape {
             Shape::Mesh => Layout::Mesh,
-            _ if count > world.settings().founders() => Layout::Force,
+            _ if count > world.settings().initial_nodes() => Layout::Force,
             Shape::Star => Layout::Star,
             Shape::Tree => Layout::Tree,
             Shape::Ring if omitted == 0 => Layout::Ring,

@@ -5,7 +5,7 @@ use crate::explain::{RunningTimer, waits};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::report::{Count, Detector};
-use crate::sim::query::{Truth, World};
+use crate::sim::query::Truth;
 use crate::time::Duration;
 use serde::Serialize;
 
@@ -42,7 +42,7 @@ impl Reports<'_> {
         }
         let (own, alarms) = (world.progress(node), world.alarms(node));
         let due = alarms.iter().filter(|(_, alarm)| !alarm.awaits);
-        let due = due.map(|(at, alarm)| RunningTimer::new(&alarm.says, NodeId::NOBODY, alarm.every, *at));
+        let due = due.map(|(at, alarm)| RunningTimer::new(&alarm.label, NodeId::NOBODY, alarm.every, *at));
         let mut timers = waits(world, node, &own, &alarms);
         timers.extend(due);
         timers.sort_by(|a, b| a.end.total_cmp(&b.end));

@@ -148,7 +148,7 @@ impl Sampler {
         loop {
             let start = Instant::from_micros(self.world.now().micros() / self.period.micros() * self.period.micros());
             let end = start + self.period;
-            while self.world.happen(end.min(until)) {
+            while self.world.run_next(end.min(until)) {
                 self.observe();
             }
             self.world.advance(end.min(until), u64::MAX);

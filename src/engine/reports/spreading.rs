@@ -1,7 +1,7 @@
 //! A rumor under a stop rule: who is still spreading it, and why a node has it or lacks it. Times are in microseconds.
 
 use super::Reports;
-use crate::observe::recorder::Story;
+use crate::observe::recorder::UpdateSpread;
 use crate::observe::{Fate, Flight};
 use crate::protocol::{Knowledge, Means, NodeId, Shape};
 use crate::sim::query::World;
@@ -55,8 +55,8 @@ impl Reports<'_> {
         {
             report.sends_left = world.nodes().map(|node| sends_left(world, node, limit)).collect();
         }
-        if let Some(story) = world.recorder().watched_story() {
-            Rumor { world, story, send_limit: rule.send_limit }.describe(&mut report);
+        if let Some(spread) = world.recorder().watched_spread() {
+            Rumor { world, spread, send_limit: rule.send_limit }.describe(&mut report);
         }
         Some(report)
     }
@@ -77,26 +77,26 @@ fn sends_left(world: &dyn World, node: NodeId, limit: u32) -> u32 {
 /// One update, with the record of its spread.
 struct Rumor<'a> {
     world: &'a dyn World,
-    story: &'a Story,
+    spread: &'a UpdateSpread,
     send_limit: Option<u32>,
 }
 
 impl Rumor<'_> {
     fn describe(&self, report: &mut Spreading) {
-        let Self { world, story, .. } = *self;
+        let Self { world, spread, .. } = *self;
         let spreads =
-            |node: &NodeId| world.is_up(*node) && world.knowledge(*node, story.update) == Knowledge::Infective;
+            |node: &NodeId| world.is_up(*node) && world.knowledge(*node, spread.update) == Knowledge::Infective;
         report.spreaders = world.nodes().filter(spreads).count() as u32;
         let end = if report.spreaders > 0 { Instant::NEVER } else { self.end() };
         report.is_active = end > world.now();
 
-        let repairs = story.heard.iter().zip(&story.repaired).filter(|(_, is_repair)| **is_repair);
+        let repairs = spread.heard.iter().zip(&spread.repaired).filter(|(_, is_repair)| **is_repair);
         let mut last_repair = repairs.map(|(at, _)| *at).max();
         for (&node, restart) in world.recorder().restarts() {
             if !world.is_up(node) {
                 continue;
             }
-            match (world.knowledge(node, story.update), restart.learned) {
+            match (world.knowledge(node, spread.update), restart.learned) {
                 (Knowledge::Susceptible, _) => {
                     report.restarted.push(node);
                     if restart.at >= end {
@@ -116,16 +116,16 @@ impl Rumor<'_> {
     fn has_unused_sends(&self, node: NodeId) -> bool {
         let Some(limit) = self.send_limit else { return false };
         // A node does not spread what anti-entropy brought it.
-        if self.story.repaired[node.index()] {
+        if self.spread.repaired[node.index()] {
             return false;
         }
-        self.world.send_counts(node).iter().any(|(update, sent)| *update == self.story.update && *sent < limit)
+        self.world.send_counts(node).iter().any(|(update, sent)| *update == self.spread.update && *sent < limit)
     }
 
     /// Returns when a rumor without spreaders dies down: as its last message arrives, or its last spreader crashed.
     fn end(&self) -> Instant {
-        let Self { world, story, .. } = *self;
-        let written_at = story.heard.iter().copied().min().unwrap_or(Instant::ZERO);
+        let Self { world, spread, .. } = *self;
+        let written_at = spread.heard.iter().copied().min().unwrap_or(Instant::ZERO);
         let kinds = world.kinds();
         // Before the write, `carries` referred to the previous update.
         let is_rumor = |flight: &&Flight| {
@@ -140,7 +140,7 @@ impl Rumor<'_> {
         // Only a node's first crash with the update ends its spreading.
         let mut crashed = BTreeSet::new();
         for crash in world.tally().detection.crashes() {
-            let had_update = story.heard[crash.node.index()] <= crash.at;
+            let had_update = spread.heard[crash.node.index()] <= crash.at;
             if had_update && crashed.insert(crash.node) && crash.at > end && self.has_unused_sends(crash.node) {
                 end = crash.at;
             }

@@ -78,7 +78,7 @@ impl Reports<'_> {
         let mut world = self.past.rewind(self.recent(MAX_ROUNDS));
         world.nodes().for_each(|node| collect(&*world, node));
         world.capture_sends();
-        while world.happen(self.present.now()) {
+        while world.run_next(self.present.now()) {
             // A coordinator stores a version in the same event in which it sends it to the replicas.
             let mut senders = Vec::new();
             world.drain_sends(&mut |sent, _| senders.push(sent.from));

@@ -79,7 +79,7 @@ fn all_claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> 
     }
     if status.believes && view.up {
         for subject in (1..=status.nodes).map(NodeId::new).filter(|subject| *subject != node) {
-            let belief = state.verdict(node, subject);
+            let belief = state.status(node, subject);
             let stale = past.is_up(subject) != (belief == Belief::Alive);
             claims.push(Claim { belief: Some(belief), stale, ..Claim::new(node, About::Node(subject), String::new()) });
         }

@@ -115,7 +115,7 @@ fn window(engine: &dyn Engine, claim: &Claim) -> Result<(Instant, Instant), Prob
     let (tally, recorder, _) = past.present();
     let now = engine.now();
     // A restart changes a node's beliefs without notifying the recorder.
-    let never_stopped = engine.inspect(claim.node)?.life == 0;
+    let never_stopped = engine.inspect(claim.node)?.process_epoch == 0;
     Ok(match claim.about {
         About::Node(subject) => {
             let last = recorder.last_verdict_on(subject);
@@ -125,8 +125,8 @@ fn window(engine: &dyn Engine, claim: &Claim) -> Result<(Instant, Instant), Prob
             (before(accused.filter(|at| until.since(*at) < RECENT).unwrap_or(until), LEAD), until)
         }
         About::Value(_) => match tally.of(claim.update) {
-            Some(entry) if never_stopped && !claim.stale => (entry.born, entry.last.max(entry.born)),
-            Some(entry) => (entry.born, now),
+            Some(entry) if never_stopped && !claim.stale => (entry.written_at, entry.last.max(entry.written_at)),
+            Some(entry) => (entry.written_at, now),
             None => (before(now, LEAD), now),
         },
         About::State(ref key) => {

@@ -3,5 +3,5 @@
 mod link;
 pub(super) mod newcomer;
 pub(super) mod raise;
-pub(super) mod raised;
 mod series;
+pub(super) mod spec;

@@ -1,18 +1,18 @@
 //! Chooses the question that a command raises, based on the command's effect and the protocol's features.
 
-use super::raised::{Raised, Series, is_update, raised};
 use super::series;
+use super::spec::{QuestionSpec, Series, is_update, spec};
 use crate::explain::check;
 use crate::explain::check::{backlog, merge, obstacles};
-use crate::explain::model::poll::Outlook;
+use crate::explain::model::evaluation::Convergence;
+use crate::explain::model::goal::{Goal, Write};
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::{Topic, Write};
 use crate::explain::output::{
     ActionQuestion, Newcomer, QuestionAction as Action, QuestionKind, QuestionLink, QuestionState, Waiting,
 };
 use crate::protocol::{Belief, Needs, NodeId};
 use crate::report::Intent;
-use crate::sim::command::{Command, Own, Selection};
+use crate::sim::command::{Command, Custom, Selection};
 use crate::sim::query::{Truth, World, predicates};
 use crate::time::{Instant, micros};
 
@@ -29,7 +29,7 @@ pub(crate) struct Before {
     /// The index of the latest client request that has no reply yet.
     waiting: Option<usize>,
     /// The latest tracked action, if another kill or restart would be merged into it.
-    extensible: Option<Raised>,
+    extensible: Option<QuestionSpec>,
     /// Whether an update that is still spreading would stay on display after a kill.
     was_spreading: bool,
 }
@@ -39,18 +39,18 @@ pub(crate) enum Effect {
     None,
     /// The command starts a new [question](super::super). The index identifies the command's client request, or one
     /// that is still pending.
-    Raise(Raised, Option<usize>),
+    Raise(QuestionSpec, Option<usize>),
     /// The command is a read, with this request index. Tracking of its key resumes, or else starts with this
-    /// [`Raised`].
-    Read(Raised, usize),
+    /// [`QuestionSpec`].
+    Read(QuestionSpec, usize),
 }
 
 impl Before {
     /// Captures the state before `command`. `reports` describes the `shown` questions, and is needed only for a kill or
     /// a restart.
-    pub fn new(world: &dyn World, command: &Command, shown: &[&Raised], reports: &[ActionQuestion]) -> Self {
-        let held_writer = |question: &&Raised| match question.topic {
-            Topic::Held { writer, position: None } => Some(writer),
+    pub fn new(world: &dyn World, command: &Command, shown: &[&QuestionSpec], reports: &[ActionQuestion]) -> Self {
+        let held_writer = |question: &&QuestionSpec| match question.goal {
+            Goal::Held { writer, position: None } => Some(writer),
             _ => None,
         };
         let may_recover =
@@ -79,7 +79,7 @@ impl Before {
             extensible: is_extensible.then(|| shown[0].clone()),
             was_spreading: reports.iter().find(|question| question.action != Action::Kill).is_some_and(is_spreading),
             was_disturbed: (may_recover || may_disturb)
-                && failover(world).is_some_and(|topic| !is_answered(world, &topic)),
+                && failover(world).is_some_and(|goal| !is_answered(world, &goal)),
         }
     }
 
@@ -91,21 +91,21 @@ impl Before {
 }
 
 /// Returns what to track before any action: the convergence of the average, if the protocol computes one.
-pub(crate) fn opening(world: &dyn World) -> Option<Raised> {
+pub(crate) fn opening(world: &dyn World) -> Option<QuestionSpec> {
     world.estimate(NodeId::new(1))?;
-    Some(Raised { acted: 0, start: Instant::ZERO, ..raised(world, Action::Start, Vec::new(), Topic::Average) })
+    Some(QuestionSpec { executed: 0, start: Instant::ZERO, ..spec(world, Action::Start, Vec::new(), Goal::Average) })
 }
 
 /// Returns the effect of the command that has just run. `has_reply` means that a node replied at once, refusing it.
 pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
-    let command = &world.commands()[world.acted() - 1].command;
-    if let (Command::Own(own), Some(index)) = (command, (before.requests..world.request_count()).next_back()) {
+    let command = &world.commands()[world.executed() - 1].command;
+    if let (Command::Custom(custom), Some(index)) = (command, (before.requests..world.request_count()).next_back()) {
         let request = world.request(index);
         let write = Write::of_request(world, index);
-        let question = |action, write| raised(world, action, vec![request.node], Topic::Write(write));
+        let question = |action, write| spec(world, action, vec![request.node], Goal::Write(write));
         return match request.written {
             None => Effect::Read(question(Action::Read, write), index),
-            Some(_) if world.clients().is_some_and(|clients| clients.write == own.deed) => {
+            Some(_) if world.clients().is_some_and(|clients| clients.write == custom.deed) => {
                 Effect::Raise(question(Action::Write, write), Some(index))
             }
             Some(_) => Effect::Raise(question(Action::Remove, write), Some(index)),
@@ -117,16 +117,16 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
             Some(latest) => latest.extended(world, subjects),
             None => (subjects, Series::default()),
         };
-        let topic = match waiting.filter(|_| matches!(action, Action::Heal | Action::Resume)) {
-            Some(index) => Topic::Write(backlog::with_request(world, index, &subjects)),
-            None => topic(world, before, command, action, &subjects)?,
+        let goal = match waiting.filter(|_| matches!(action, Action::Heal | Action::Resume)) {
+            Some(index) => Goal::Write(backlog::with_request(world, index, &subjects)),
+            None => goal(world, before, command, action, &subjects)?,
         };
         let earliest_end = match command {
             Command::Rolling(rolling) => {
                 let batches = subjects.len().div_ceil(rolling.batch as usize) as u64;
                 world.now() + rolling.gap * (batches - 1) + rolling.down
             }
-            _ if action == Action::Cut && topic == Topic::Members => Instant::NEVER,
+            _ if action == Action::Cut && goal == Goal::Members => Instant::NEVER,
             _ => Instant::ZERO,
         };
         let link = QuestionLink::of(world, command);
@@ -134,19 +134,19 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
             Command::AddNode(_) => Newcomer::new(world, subjects[0]),
             _ => None,
         };
-        let interrupts = before.was_spreading && matches!(topic, Topic::Dead(_));
+        let interrupts = before.was_spreading && matches!(goal, Goal::Dead(_));
         let was_disturbed = before.was_disturbed;
         let written = &world.tally().order()[before.updates..];
-        let has_other_writes = is_update(action) && matches!(&topic, Topic::Updates(all) if all != written);
-        Some(Raised {
-            own_writes: has_other_writes.then(|| Topic::Updates(written.to_vec())),
+        let has_other_writes = is_update(action) && matches!(&goal, Goal::Updates(all) if all != written);
+        Some(QuestionSpec {
+            own_writes: has_other_writes.then(|| Goal::Updates(written.to_vec())),
             earliest_end,
             link,
             newcomer,
             series,
             interrupts,
             was_disturbed,
-            ..raised(world, action, subjects, topic)
+            ..spec(world, action, subjects, goal)
         })
     });
     question.map_or(Effect::None, |question| Effect::Raise(question, waiting))
@@ -168,7 +168,7 @@ fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool
         Command::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
         Command::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
         Command::AddNode(_) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
-        Command::Own(own) => own_action(world, before, own, has_reply)?,
+        Command::Custom(custom) => own_action(world, before, custom, has_reply)?,
         Command::Set(..)
         | Command::Delay(..)
         | Command::Drop(_)
@@ -180,18 +180,21 @@ fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool
     (!subjects.is_empty()).then_some((action, subjects))
 }
 
-fn own_action(world: &dyn World, before: &Before, own: &Own, is_refused: bool) -> Option<(Action, Vec<NodeId>)> {
-    let needs = world.deeds().iter().find(|deed| deed.name == own.deed)?.needs;
+fn own_action(world: &dyn World, before: &Before, custom: &Custom, is_refused: bool) -> Option<(Action, Vec<NodeId>)> {
+    let needs = world.deeds().iter().find(|deed| deed.name == custom.deed)?.needs;
     // Evaluating a random selection again gives different nodes if the command started or stopped any.
     let changed = before.changed(world, |_, _| true);
-    let is_random = matches!(own.nodes, Selection::Random | Selection::Percent(_));
-    let mut nodes =
-        if is_random && !changed.is_empty() { Vec::new() } else { world.selected(&own.nodes, needs == Needs::Running) };
+    let is_random = matches!(custom.nodes, Selection::Random | Selection::Percent(_));
+    let mut nodes = if is_random && !changed.is_empty() {
+        Vec::new()
+    } else {
+        world.selected(&custom.nodes, needs == Needs::Running)
+    };
     nodes.extend(changed);
     nodes.sort_unstable();
     nodes.dedup();
     let has_written = world.tally().order().len() > before.updates;
-    let action = match world.intent(&own.deed) {
+    let action = match world.intent(&custom.deed) {
         _ if needs == Needs::Newcomers => Action::Join,
         Some(Intent::StageLeave) => Action::Leave,
         Some(Intent::Leave) if !is_refused => Action::Leave,
@@ -205,10 +208,10 @@ fn own_action(world: &dyn World, before: &Before, own: &Own, is_refused: bool) -
 
 /// Chooses the condition to track after an action. An outage comes first, then data that a node has missed, and then
 /// membership. If none applies, this tracks the average or the latest update.
-fn topic(world: &dyn World, before: &Before, command: &Command, action: Action, subjects: &[NodeId]) -> Option<Topic> {
+fn goal(world: &dyn World, before: &Before, command: &Command, action: Action, subjects: &[NodeId]) -> Option<Goal> {
     let nodes = subjects.to_vec();
-    let disturbed = || failover(world).filter(|topic| !is_answered(world, topic));
-    let believed = |topic| world.census().is_some().then_some(topic);
+    let disturbed = || failover(world).filter(|goal| !is_answered(world, goal));
+    let believed = |goal| world.census().is_some().then_some(goal);
     let is_split = Sides::of(world).is_split();
     let held_writer = before.held_writers.iter().find(|node| subjects.contains(node));
     let chosen = match action {
@@ -217,69 +220,69 @@ fn topic(world: &dyn World, before: &Before, command: &Command, action: Action, 
                 [] => subjects
                     .iter()
                     .find(|node| !world.is_running(**node))
-                    .map(|&writer| Topic::Held { writer, position: None }),
-                written => Some(Topic::Updates(merge::tracked(world, action, written.to_vec()))),
+                    .map(|&writer| Goal::Held { writer, position: None }),
+                written => Some(Goal::Updates(merge::tracked(world, action, written.to_vec()))),
             };
         }
-        Action::Kill | Action::Pause => disturbed().or_else(|| believed(Topic::Dead(nodes))),
+        Action::Kill | Action::Pause => disturbed().or_else(|| believed(Goal::Dead(nodes))),
         Action::Leave => {
-            let is_staged = matches!(command, Command::Own(own) if world.intent(&own.deed) == Some(Intent::StageLeave));
-            disturbed().or_else(|| believed(Topic::Left { nodes, is_staged }))
+            let is_staged =
+                matches!(command, Command::Custom(custom) if world.intent(&custom.deed) == Some(Intent::StageLeave));
+            disturbed().or_else(|| believed(Goal::Left { nodes, is_staged }))
         }
-        Action::Partition | Action::Isolate | Action::Cut if is_split => disturbed().or_else(|| believed(Topic::Split)),
-        Action::Partition | Action::Isolate | Action::Cut => believed(Topic::Members),
+        Action::Partition | Action::Isolate | Action::Cut if is_split => disturbed().or_else(|| believed(Goal::Split)),
+        Action::Partition | Action::Isolate | Action::Cut => believed(Goal::Members),
         Action::Resume if held_writer.is_some() => {
-            held_writer.map(|&writer| Topic::Held { writer, position: Some(before.updates) })
+            held_writer.map(|&writer| Goal::Held { writer, position: Some(before.updates) })
         }
-        Action::Join if matches!(command, Command::AddNode(_)) => believed(Topic::Back(nodes)),
+        Action::Join if matches!(command, Command::AddNode(_)) => believed(Goal::Back(nodes)),
         // Restoring some links may leave the cluster split.
-        Action::Heal if is_split => disturbed().or_else(|| believed(Topic::Split)),
+        Action::Heal if is_split => disturbed().or_else(|| believed(Goal::Split)),
         Action::Heal if matches!(command, Command::Restore(_)) => {
-            disturbed().or_else(|| missed(world, action, &[])).or_else(|| believed(Topic::Members))
+            disturbed().or_else(|| missed(world, action, &[])).or_else(|| believed(Goal::Members))
         }
         Action::Restart | Action::Resume | Action::Join => {
             let was_running = |node: &NodeId| before.truths[node.index()] == Truth::Running;
             let is_everyone = subjects.len() == world.tally().up as usize;
-            let back =
-                if is_everyone || subjects.iter().all(was_running) { Topic::Members } else { Topic::Back(nodes) };
+            let back = if is_everyone || subjects.iter().all(was_running) { Goal::Members } else { Goal::Back(nodes) };
             let recovery = failover(world).filter(|_| before.was_disturbed);
             let missed = || missed(world, action, subjects).filter(|_| action != Action::Join);
             recovery.or_else(missed).or_else(|| believed(back))
         }
         Action::Heal => match failover(world) {
-            Some(service) if hides_failed_join(world, &service) => Some(Topic::Members),
-            Some(Topic::Leader) => missed(world, action, &[]).or(Some(Topic::Leader)),
-            service => service.or_else(|| missed(world, action, &[])).or_else(|| believed(Topic::Members)),
+            Some(service) if hides_failed_join(world, &service) => Some(Goal::Members),
+            Some(Goal::Leader) => missed(world, action, &[]).or(Some(Goal::Leader)),
+            service => service.or_else(|| missed(world, action, &[])).or_else(|| believed(Goal::Members)),
         },
-        Action::Rolling => failover(world).or_else(|| believed(Topic::Members)),
+        Action::Rolling => failover(world).or_else(|| believed(Goal::Members)),
         Action::Failover => {
-            return failover(world).map(|topic| if topic == Topic::Leader { topic } else { Topic::Service(nodes) });
+            return failover(world).map(|goal| if goal == Goal::Leader { goal } else { Goal::Service(nodes) });
         }
-        Action::Repair => return Write::last(world).map(Topic::Write),
+        Action::Repair => return Write::last(world).map(Goal::Write),
         _ => None,
     };
     Some(chosen.unwrap_or_else(|| match world.estimate(NodeId::new(1)) {
-        Some(_) => Topic::Average,
-        None => Topic::Updates(merge::tracked(world, action, Vec::from_iter(world.tally().latest()))),
+        Some(_) => Goal::Average,
+        None => Goal::Updates(merge::tracked(world, action, Vec::from_iter(world.tally().latest()))),
     }))
 }
 
-/// Returns the failover topic if the protocol replaces failed masters or leaders.
-pub(crate) fn failover(world: &dyn World) -> Option<Topic> {
+/// Returns the failover goal if the protocol replaces failed masters or leaders.
+pub(crate) fn failover(world: &dyn World) -> Option<Goal> {
     if world.has_shards() {
-        return Some(Topic::Service(Vec::new()));
+        return Some(Goal::Service(Vec::new()));
     }
-    world.nodes().any(|node| world.leadership(node).is_some()).then_some(Topic::Leader)
+    world.nodes().any(|node| world.leadership(node).is_some()).then_some(Goal::Leader)
 }
 
 /// Returns whether tracking only the shards or the leader would report success while a node has still failed to join.
-fn hides_failed_join(world: &dyn World, service: &Topic) -> bool {
+fn hides_failed_join(world: &dyn World, service: &Goal) -> bool {
     let sides = Sides::of(world);
     let knows_nobody = |node| world.nodes().all(|other| other == node || world.belief(node, other) == Belief::Unknown);
     let needs_join = obstacles::needs_join(world, &sides);
-    match check::poll(service, world, &sides).outlook.state() {
+    match check::evaluate(service, world, &sides).convergence.state() {
         QuestionState::Answered => {
-            needs_join || check::poll(&Topic::Members, world, &sides).dissenters().any(knows_nobody)
+            needs_join || check::evaluate(&Goal::Members, world, &sides).lagging_nodes().any(knows_nobody)
         }
         // During an outage, a failed join takes priority only if it needs an operator. One that is retried
         // automatically does not.
@@ -288,26 +291,26 @@ fn hides_failed_join(world: &dyn World, service: &Topic) -> bool {
     }
 }
 
-fn is_answered(world: &dyn World, topic: &Topic) -> bool {
-    check::poll(topic, world, &Sides::of(world)).outlook == Outlook::Answered
+fn is_answered(world: &dyn World, goal: &Goal) -> bool {
+    check::evaluate(goal, world, &Sides::of(world)).convergence == Convergence::Answered
 }
 
-/// Returns a topic for the writes, or else the latest update, that one of `nodes` lacks and can still receive. If
+/// Returns a goal for the writes, or else the latest update, that one of `nodes` lacks and can still receive. If
 /// `nodes` is empty, all nodes are checked.
-fn missed(world: &dyn World, action: Action, nodes: &[NodeId]) -> Option<Topic> {
+fn missed(world: &dyn World, action: Action, nodes: &[NodeId]) -> Option<Goal> {
     if let Some(writes) = backlog::missed(world, nodes) {
-        return Some(Topic::Write(writes));
+        return Some(Goal::Write(writes));
     }
     let update = world.tally().latest().filter(|update| predicates::is_incomplete(world, *update));
     // A node that had the update before it crashed has not missed it, even if it has forgotten it.
-    let written = update.and_then(|update| world.tally().of(update)).map(|entry| entry.born);
+    let written = update.and_then(|update| world.tally().of(update)).map(|entry| entry.written_at);
     let crash = world.tally().detection.crashes().iter().rfind(|crash| nodes.binary_search(&crash.node).is_ok());
     let is_missed = action != Action::Restart || crash.is_none_or(|crash| written >= Some(crash.at));
-    let update = update.filter(|_| is_missed && world.census().is_some()).map(|update| Topic::Updates(vec![update]));
+    let update = update.filter(|_| is_missed && world.census().is_some()).map(|update| Goal::Updates(vec![update]));
     let sides = Sides::of(world);
-    update.filter(|topic| {
-        let poll = check::poll(topic, world, &sides);
-        let can_arrive = matches!(poll.outlook, Outlook::Waiting(waiting) if waiting != Waiting::Join);
-        can_arrive && poll.dissenters().any(|node| nodes.is_empty() || nodes.binary_search(&node).is_ok())
+    update.filter(|goal| {
+        let evaluation = check::evaluate(goal, world, &sides);
+        let can_arrive = matches!(evaluation.convergence, Convergence::Waiting(waiting) if waiting != Waiting::Join);
+        can_arrive && evaluation.lagging_nodes().any(|node| nodes.is_empty() || nodes.binary_search(&node).is_ok())
     })
 }

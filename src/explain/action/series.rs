@@ -1,7 +1,7 @@
 //! Merges consecutive kills, or consecutive restarts, so that they are tracked as one action.
 
-use super::raised::{Raised, Series};
-use crate::explain::model::topic::Topic;
+use super::spec::{QuestionSpec, Series};
+use crate::explain::model::goal::Goal;
 use crate::explain::output::{
     ActionQuestion, QuestionAction as Action, QuestionState, QuestionStep, SeriesCommand, StepId,
 };
@@ -23,7 +23,7 @@ pub(super) fn can_extend(question: &ActionQuestion, now: f64) -> bool {
     is_pending && matches!(question.action, Action::Kill | Action::Restart)
 }
 
-impl Raised {
+impl QuestionSpec {
     /// Returns all affected nodes and the list of merged commands, after adding a command that has just affected
     /// `nodes`.
     pub fn extended(&self, world: &dyn World, nodes: Vec<NodeId>) -> (Vec<NodeId>, Series) {
@@ -39,8 +39,8 @@ impl Raised {
 
     /// Stops tracking the nodes whose death or return a command has undone, unless that leaves none.
     pub fn drop_undone_subjects(&mut self, world: &dyn World) {
-        let is_return = matches!(self.topic, Topic::Back(_));
-        let (Topic::Dead(nodes) | Topic::Back(nodes)) = &mut self.topic else { return };
+        let is_return = matches!(self.goal, Goal::Back(_));
+        let (Goal::Dead(nodes) | Goal::Back(nodes)) = &mut self.goal else { return };
         let still_holds = |node: &NodeId| if is_return { world.is_up(*node) } else { !world.is_running(*node) };
         if nodes.iter().any(still_holds) {
             nodes.retain(still_holds);
@@ -56,7 +56,7 @@ impl Raised {
         for &(node, note) in notes {
             let Note::Believes { subject: peer, belief, .. } = note else { continue };
             let is_other = !self.subjects.is_empty() && !self.subjects.contains(&peer);
-            if belief == Belief::Dead && is_other && matches!(self.topic, Topic::Service(_)) && is_master(world, peer) {
+            if belief == Belief::Dead && is_other && matches!(self.goal, Goal::Service(_)) && is_master(world, peer) {
                 let verdict =
                     QuestionStep { id: StepId::DeclaredDead, at: micros(world.now()), node, peer, votes: None };
                 self.series.other_outage.get_or_insert(verdict);
@@ -81,14 +81,14 @@ impl Raised {
     /// subject.
     pub fn expand_steps(&self, steps: &mut Vec<QuestionStep>) {
         let is_followed = matches!(
-            (self.action, &self.topic),
-            (Action::Kill, Topic::Dead(_) | Topic::Service(_)) | (Action::Restart, Topic::Back(_))
+            (self.action, &self.goal),
+            (Action::Kill, Goal::Dead(_) | Goal::Service(_)) | (Action::Restart, Goal::Back(_))
         );
         if is_followed && self.subjects.len() <= MAX_FOLLOWED_SUBJECTS {
             steps.retain(|step| !matches!(step.id, StepId::Suspected | StepId::DeclaredDead | StepId::SeenAlive));
             let own = self.series.milestones.iter().filter(|step| self.subjects.contains(&step.peer));
             *steps = own.chain(&*steps).copied().collect();
         }
-        steps.extend(self.series.other_outage.filter(|_| matches!(self.topic, Topic::Service(_))));
+        steps.extend(self.series.other_outage.filter(|_| matches!(self.goal, Goal::Service(_))));
     }
 }

@@ -63,8 +63,8 @@ impl<'a> Chain<'a> {
                 let sign = chain.sign_of_life(claim.node, subject, u64::MAX).filter(|_| is_alive);
                 chain.walk(verdict.or(sign));
                 let recovery = verdict.filter(|_| is_alive);
-                if let Some(comeback) = recovery.and_then(|verdict| chain.last(subject, verdict.id, &is_comeback)) {
-                    chain.selection.add(comeback);
+                if let Some(returned) = recovery.and_then(|verdict| chain.last(subject, verdict.id, &is_return)) {
+                    chain.selection.add(returned);
                 }
                 if claim.stale {
                     chain.add_missed_verdict(claim.node, subject, is_alive, verdict);
@@ -217,7 +217,7 @@ impl<'a> Chain<'a> {
             }
             Kind::Verdict { belief: Belief::Alive, subject, .. } if *subject == send.node => {
                 let doubt = self.last(change.node, change.id, &|kind| belief(kind).is_some());
-                last(&is_comeback).filter(|comeback| doubt.is_none_or(|doubt| doubt.id < comeback.id))
+                last(&is_return).filter(|returned| doubt.is_none_or(|doubt| doubt.id < returned.id))
             }
             Kind::Verdict { belief: Belief::Suspect | Belief::Dead, .. } => accusation(),
             Kind::Verdict { belief: Belief::Left, subject, .. } if *subject == send.node => {
@@ -241,10 +241,10 @@ pub(super) fn belief(kind: &Kind) -> Option<Belief> {
 
 /// Returns whether `kind` is the event of learning `wanted`. A corrupted copy counts as the same update.
 pub(super) fn learns(kind: &Kind, wanted: Update) -> bool {
-    matches!(kind, Kind::Learn { update, .. } if *update == wanted || update.poisoned() == wanted)
+    matches!(kind, Kind::Learn { update, .. } if *update == wanted || update.corrupted() == wanted)
 }
 
-pub(super) fn is_comeback(kind: &Kind) -> bool {
+pub(super) fn is_return(kind: &Kind) -> bool {
     matches!(kind, Kind::Process(Process::Join | Process::Restart | Process::Wipe | Process::Resume))
 }
 

@@ -1,6 +1,6 @@
 //! Explains beliefs that come from something *not* happening: a probe without an answer, a silence, a missed update.
 
-use super::chain::{Chain, Link, belief, has_untraced_cause, is_comeback, learns};
+use super::chain::{Chain, Link, belief, has_untraced_cause, is_return, learns};
 use crate::observe::event::{Delivery, Event, Kind};
 use crate::protocol::{Belief, NodeId, Shape, Update};
 use std::rc::Rc;
@@ -113,7 +113,7 @@ impl<'a> Chain<'a> {
         let counts = matches!(verdict.kind, Kind::Verdict { counter: Some(_), .. });
         self.needs_past |= counts && sign.is_some_and(|sign| sign.sender().is_some());
         // A node that has never heard from the subject has waited since its own start.
-        if let Some(start) = sign.or_else(|| self.last(node, verdict.id, &is_comeback)) {
+        if let Some(start) = sign.or_else(|| self.last(node, verdict.id, &is_return)) {
             self.selection.link(verdict, start);
         }
         self.add_missing_messages(verdict, subject, sign);
@@ -162,7 +162,7 @@ impl<'a> Chain<'a> {
     /// Adds and returns the crash, departure or pause that `node` had not come back from by event number `before`.
     fn add_outage(&mut self, node: NodeId, before: u64) -> Option<Link<'a>> {
         let change = self.last(node, before, &|kind| matches!(kind, Kind::Process(_)));
-        change.filter(|change| !is_comeback(&change.kind)).inspect(|outage| self.selection.add(outage))
+        change.filter(|change| !is_return(&change.kind)).inspect(|outage| self.selection.add(outage))
     }
 
     fn add_attempts(&mut self, attempts: &[Link<'a>], listed: usize) {
@@ -190,17 +190,17 @@ impl<'a> Chain<'a> {
         };
         let attempts: Vec<_> = self.between(since, u64::MAX).filter(is_attempt).collect();
         self.add_attempts(&attempts, MAX_ATTEMPTS);
-        let comeback = self.last(node, u64::MAX, &is_comeback).filter(|comeback| comeback.id > since);
-        comeback.iter().for_each(|comeback| self.selection.add(comeback));
-        self.add_outage(node, comeback.map_or(u64::MAX, |comeback| comeback.id));
+        let returned = self.last(node, u64::MAX, &is_return).filter(|returned| returned.id > since);
+        returned.iter().for_each(|returned| self.selection.add(returned));
+        self.add_outage(node, returned.map_or(u64::MAX, |returned| returned.id));
     }
 
-    /// Adds the crash or comeback of `subject` that `node` has missed, and the failed messages from nodes that knew.
+    /// Adds the crash or return of `subject` that `node` has missed, and the failed messages from nodes that knew.
     pub fn add_missed_verdict(&mut self, node: NodeId, subject: NodeId, is_down: bool, verdict: Option<Link<'a>>) {
         let judged = verdict.map_or(0, |verdict| verdict.id);
         let truth = match is_down {
             true => self.add_outage(subject, u64::MAX),
-            false => self.last(subject, u64::MAX, &is_comeback).filter(|comeback| comeback.id > judged),
+            false => self.last(subject, u64::MAX, &is_return).filter(|returned| returned.id > judged),
         };
         self.needs_past |= is_down && truth.is_none();
         truth.iter().for_each(|truth| self.selection.add(truth));

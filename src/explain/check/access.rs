@@ -58,7 +58,8 @@ impl Reach {
 pub(crate) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u32; 2]> {
     let ClientRequest { node, failed, .. } = *request;
     // If a command ran after the failure, the current state no longer explains it.
-    failed.filter(|at| world.is_running(node) && world.commands()[..world.acted()].iter().all(|one| one.at <= *at))?;
+    failed
+        .filter(|at| world.is_running(node) && world.commands()[..world.executed()].iter().all(|one| one.at <= *at))?;
     let quorums = world.mechanisms().quorums?;
     let needed = if request.written.is_some() { quorums.write } else { quorums.read };
     let all: Vec<_> = world.nodes().collect();

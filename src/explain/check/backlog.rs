@@ -1,9 +1,9 @@
 //! Finds the writes that replicas have missed, and tracks all of them in a single question.
 
 use super::store::{self, Change};
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
+use crate::explain::model::goal::Write;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Write;
 use crate::explain::output::{NodeAnswer, QuestionState, StoreWrite};
 use crate::protocol::NodeId;
 use crate::sim::query::World;
@@ -32,15 +32,15 @@ pub(crate) fn missed(world: &dyn World, nodes: &[NodeId]) -> Option<Write> {
         if selected.is_empty() {
             continue;
         }
-        // Most writes of a long run have arrived everywhere, and a full poll of each would be slow.
+        // Most writes of a long run have arrived everywhere, and a full check of each would be slow.
         let change = Change::of(world, index);
         if selected.iter().all(|node| !world.is_up(*node) || change.is_at(world, *node, None)) {
             continue;
         }
-        let poll = store::poll(world, &sides, &Write::of_request(world, index));
+        let evaluation = store::evaluate(world, &sides, &Write::of_request(world, index));
         let lacks_it = |node| is_selected(&node) && !change.is_overwritten_at(world, node);
-        if matches!(poll.outlook, Outlook::Waiting(_))
-            && poll.dissenters().any(lacks_it)
+        if matches!(evaluation.convergence, Convergence::Waiting(_))
+            && evaluation.lagging_nodes().any(lacks_it)
             && !found.iter().any(|(_, later)| later.replaces(world, &change))
         {
             found.push((index, change));
@@ -58,29 +58,31 @@ pub(crate) fn with_request(world: &dyn World, request: usize, nodes: &[NodeId]) 
     Write { others: missed.iter().filter(|part| **part != own).filter_map(|part| part.request).collect(), ..own }
 }
 
-/// Polls each replica for whether it has all of several writes. Refused, lost and overwritten writes are skipped.
-pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
-    let (mut polls, mut writes, mut asked) = (Vec::new(), Vec::new(), Vec::new());
-    let mut hopeless = Poll::empty();
+/// Checks each replica for whether it has all of several writes. Refused, lost and overwritten writes are skipped.
+pub(super) fn evaluate(world: &dyn World, sides: &Sides, write: &Write) -> Evaluation {
+    let (mut evaluations, mut writes, mut asked) = (Vec::new(), Vec::new(), Vec::new());
+    let mut stuck = Evaluation::empty();
     for part in write.parts(world) {
-        let poll = store::poll(world, sides, &part);
-        if matches!(poll.outlook, Outlook::Never(_)) {
-            hopeless = poll;
+        let evaluation = store::evaluate(world, sides, &part);
+        if matches!(evaluation.convergence, Convergence::Never(_)) {
+            stuck = evaluation;
             continue;
         }
         writes.extend(part.request.map(|index| StoreWrite::of(&world.request(index))));
         asked.extend(replicas(world, &part.key));
-        polls.push(poll);
+        evaluations.push(evaluation);
     }
-    if polls.len() < 2 {
-        return polls.pop().unwrap_or(hopeless);
+    if evaluations.len() < 2 {
+        return evaluations.pop().unwrap_or(stuck);
     }
-    let mut all = Poll::new(world, sides, &mut |node| match asked.contains(&node) {
-        true => NodeAnswer::of(!polls.iter().any(|poll| poll.dissents(node))),
+    let mut all = Evaluation::new(world, sides, &mut |node| match asked.contains(&node) {
+        true => NodeAnswer::of(!evaluations.iter().any(|evaluation| evaluation.is_lagging(node))),
         false => NodeAnswer::Unasked,
     });
     store::count_crashed(world, sides, &asked, &mut all);
-    let find = |state| polls.iter().map(|poll| poll.outlook).rfind(|outlook| outlook.state() == state);
-    let outlook = find(QuestionState::Open).or(find(QuestionState::Stuck)).unwrap_or(Outlook::Answered);
-    Poll { noun: polls[0].noun, writes, outlook, ..all }
+    let find = |state| {
+        evaluations.iter().map(|evaluation| evaluation.convergence).rfind(|convergence| convergence.state() == state)
+    };
+    let convergence = find(QuestionState::Open).or(find(QuestionState::Stuck)).unwrap_or(Convergence::Answered);
+    Evaluation { noun: evaluations[0].noun, writes, convergence, ..all }
 }

@@ -3,34 +3,35 @@
 //! Under a partition, a failover is complete once a side that is able to serve clients does so, and the other sides
 //! have stopped serving.
 
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
 use crate::explain::model::sides::Sides;
 use crate::explain::output::{NodeAnswer, Waiting};
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{CommandPhase, Intent, Leadership, Reason, Service};
 use crate::sim::query::{World, predicates};
 
-/// Polls which shards are served. `candidates` are replicas that were told to take over, and must become masters.
-pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -> Poll {
+/// Checks which shards are served. `candidates` are replicas that were told to take over, and must become masters.
+pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -> Evaluation {
     let has_keys: Vec<_> = world.nodes().map(|node| !world.ranges(node).is_empty()).collect();
-    let mut poll = Poll::new(world, sides, &mut |node| match world.accepts_clients(node) {
+    let mut evaluation = Evaluation::new(world, sides, &mut |node| match world.accepts_clients(node) {
         _ if !world.is_running(node) || !has_keys[node.index()] => NodeAnswer::Unasked,
         true if !predicates::is_master(world, node) => NodeAnswer::Unasked,
         accepts => NodeAnswer::of(accepts),
     });
     let served = |counts: &dyn Fn(NodeId) -> bool| {
-        let shards = predicates::shards(world, &|node| counts(node) && poll.answers[node.index()] == NodeAnswer::Yes);
+        let shards =
+            predicates::shards(world, &|node| counts(node) && evaluation.answers[node.index()] == NodeAnswer::Yes);
         ((shards.all - shards.orphaned) as u32, shards.all as u32)
     };
-    (poll.yes, poll.total) = served(&|_| true);
-    poll.noun = "shards";
+    (evaluation.yes, evaluation.total) = served(&|_| true);
+    evaluation.noun = "shards";
     let mut waiting = None;
-    for (index, side) in poll.sides.iter_mut().enumerate() {
+    for (index, side) in evaluation.sides.iter_mut().enumerate() {
         let is_here = |node: NodeId| sides.side(node) == index && world.is_running(node);
         let (here, absent): (Vec<_>, Vec<_>) =
             world.nodes().filter(|node| has_keys[node.index()]).partition(|node| is_here(*node));
         // Counting shards is costly, so reuse the cluster-wide count if there is no partition.
-        (side.yes, side.total) = if sides.count() == 1 { (poll.yes, poll.total) } else { served(&is_here) };
+        (side.yes, side.total) = if sides.count() == 1 { (evaluation.yes, evaluation.total) } else { served(&is_here) };
         let service = predicates::service(world, &here);
         side.reason = if let Some(Service::Lost(reason)) = service { Some(reason) } else { None };
         // A cut-off node refuses clients once it notices which peers are unreachable. Without a majority, it can only
@@ -57,8 +58,8 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
     if let Some(node) = candidates.iter().find(|node| !predicates::is_master(world, **node)) {
         waiting = Some(if world.is_running(*node) { Waiting::Failover } else { Waiting::Resume });
     }
-    let outlook = conclude(world, sides, &poll, waiting);
-    poll.pending(outlook)
+    let convergence = conclude(world, sides, &evaluation, waiting);
+    evaluation.pending(convergence)
 }
 
 /// Returns whether a replica's manual failover has been abandoned: it is not a master, and no node is still trying.
@@ -84,19 +85,21 @@ pub(crate) fn is_voter_majority(world: &dyn World, server: NodeId, test: &dyn Fn
     2 * voters.iter().filter(|voter| test(**voter)).count() > voters.len()
 }
 
-/// Returns whether the failover in `poll` is complete, in progress or stuck. Each side's `reason` must already be set.
-fn conclude(world: &dyn World, sides: &Sides, poll: &Poll, waiting: Option<Waiting>) -> Outlook {
-    match (waiting, poll.sides[0].reason) {
-        _ if world.tally().up == 0 => Outlook::Never(Reason::NoLiveNodes),
-        (Some(waiting), _) => Outlook::Waiting(waiting),
-        (None, Some(reason)) if poll.sides.iter().all(|side| side.reason.is_some()) => blocked(world, sides, reason),
-        (None, _) => Outlook::Answered,
+/// Returns whether the failover in `evaluation` is complete, in progress or stuck. Each side's `reason` must already be set.
+fn conclude(world: &dyn World, sides: &Sides, evaluation: &Evaluation, waiting: Option<Waiting>) -> Convergence {
+    match (waiting, evaluation.sides[0].reason) {
+        _ if world.tally().up == 0 => Convergence::Never(Reason::NoLiveNodes),
+        (Some(waiting), _) => Convergence::Waiting(waiting),
+        (None, Some(reason)) if evaluation.sides.iter().all(|side| side.reason.is_some()) => {
+            blocked(world, sides, reason)
+        }
+        (None, _) => Convergence::Answered,
     }
 }
 
 /// Returns what blocks the failover, if `nodes` cannot declare anyone dead because they cannot reach a majority of the
 /// masters.
-pub(super) fn verdict_outlook(world: &dyn World, sides: &Sides, nodes: &[NodeId]) -> Option<Outlook> {
+pub(super) fn verdict_convergence(world: &dyn World, sides: &Sides, nodes: &[NodeId]) -> Option<Convergence> {
     if !world.has_shards() {
         return None;
     }
@@ -112,7 +115,7 @@ pub(super) fn verdict_outlook(world: &dyn World, sides: &Sides, nodes: &[NodeId]
 }
 
 /// Returns the action that would restore service, or else the reason why even a heal and a resume would not.
-fn blocked(world: &dyn World, sides: &Sides, reason: Reason) -> Outlook {
+fn blocked(world: &dyn World, sides: &Sides, reason: Reason) -> Convergence {
     let loss = |counts: &dyn Fn(NodeId) -> bool| match predicates::service(
         world,
         &Vec::from_iter(world.nodes().filter(|node| counts(*node))),
@@ -121,10 +124,10 @@ fn blocked(world: &dyn World, sides: &Sides, reason: Reason) -> Outlook {
         _ => None,
     };
     match loss(&|node| world.is_up(node)) {
-        Some(lasting) => Outlook::Never(lasting),
-        None if loss(&|node| world.is_running(node)).is_some() => Outlook::Waiting(Waiting::Resume),
-        None if sides.is_split() => Outlook::Waiting(Waiting::Heal),
-        None => Outlook::Never(reason),
+        Some(lasting) => Convergence::Never(lasting),
+        None if loss(&|node| world.is_running(node)).is_some() => Convergence::Waiting(Waiting::Resume),
+        None if sides.is_split() => Convergence::Waiting(Waiting::Heal),
+        None => Convergence::Never(reason),
     }
 }
 
@@ -181,24 +184,24 @@ impl<'a> Servers<'a> {
     }
 }
 
-pub(super) fn leader(world: &dyn World, sides: &Sides) -> Poll {
+pub(super) fn leader(world: &dyn World, sides: &Sides) -> Evaluation {
     let servers = Servers::of(world, sides);
-    let mut poll = Poll::new(world, sides, &mut |node| servers.answer(node));
-    poll.noun = world.mechanisms().noun;
+    let mut evaluation = Evaluation::new(world, sides, &mut |node| servers.answer(node));
+    evaluation.noun = world.mechanisms().noun;
     let mut waiting = None;
-    for (side, here) in poll.sides.iter_mut().zip(&servers.by_side) {
+    for (side, here) in evaluation.sides.iter_mut().zip(&servers.by_side) {
         let has_quorum = !here.is_empty() && here.iter().all(|(node, _)| servers.has_prospect(*node));
         side.reason = (!has_quorum).then_some(Reason::NoMajority);
         for (node, _) in here {
-            waiting = match (servers.has_prospect(*node), poll.answers[node.index()]) {
+            waiting = match (servers.has_prospect(*node), evaluation.answers[node.index()]) {
                 (true, NodeAnswer::Yes) | (false, NodeAnswer::Doubt) => waiting,
                 (true, _) => Some(Waiting::Election),
                 (false, _) => waiting.or(Some(Waiting::StepDown)),
             };
         }
     }
-    let outlook = conclude(world, sides, &poll, waiting);
-    poll.pending(outlook)
+    let convergence = conclude(world, sides, &evaluation, waiting);
+    evaluation.pending(convergence)
 }
 
 /// Returns the datacenters, numbered from 1, that even a heal would leave without a leader. Empty if there is only one.
@@ -223,21 +226,26 @@ pub(super) fn uncommitted_at(world: &dyn World, sides: &Sides, update: Update) -
 }
 
 /// Returns what an update is waiting for, if it is stalled because the servers that it can reach have no leader.
-pub(super) fn write_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
+pub(super) fn write_convergence(
+    world: &dyn World,
+    sides: &Sides,
+    update: Update,
+    evaluation: &Evaluation,
+) -> Option<Convergence> {
     let mut near = world.recipients(update)?;
     world.leadership(*near.first()?)?;
     if !near.iter().any(|server| world.is_up(*server)) {
-        return Some(Outlook::Never(Reason::NoMajority));
+        return Some(Convergence::Never(Reason::NoMajority));
     }
     let holders = sides.representatives(world, &|node| world.is_running(node) && world.knows(node, update));
-    near.retain(|node| world.is_running(*node) && poll.dissents(*node));
+    near.retain(|node| world.is_running(*node) && evaluation.is_lagging(*node));
     near.retain(|node| holders.iter().any(|holder| sides.side(*holder) == sides.side(*node)));
     let servers = Servers::of(world, sides);
-    let is_hopeless = !near.iter().any(|node| servers.has_prospect(*node));
+    let is_stuck = !near.iter().any(|node| servers.has_prospect(*node));
     if near.is_empty() || near.iter().any(|node| servers.answer(*node) == NodeAnswer::Yes) {
         return None;
     }
-    Some(if is_hopeless { blocked(world, sides, Reason::NoMajority) } else { Outlook::Waiting(Waiting::Election) })
+    Some(if is_stuck { blocked(world, sides, Reason::NoMajority) } else { Convergence::Waiting(Waiting::Election) })
 }
 
 /// Returns the running nodes that consider themselves leader, and a `[follower, leader]` pair for each running

@@ -1,6 +1,6 @@
 //! Finds out why no path in the topology leads to the nodes that still lack an update.
 
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
 use crate::explain::model::sides::Sides;
 use crate::explain::output::{Gap, GapKind};
 use crate::protocol::{NodeId, Update};
@@ -57,17 +57,17 @@ impl Graph {
 }
 
 impl Gap {
-    /// Returns the gap in the topology that keeps the remaining nodes in `poll` from being informed, if there is one.
+    /// Returns the gap in the topology that keeps the remaining nodes in `evaluation` from being informed, if there is one.
     /// `written` lists the tracked updates that have been written.
-    pub(crate) fn of(written: &[Update], world: &dyn World, sides: &Sides, poll: &Poll) -> Option<Self> {
-        match (written, poll.outlook) {
-            (_, Outlook::Never(Reason::UpdateLost)) => None,
-            ([], Outlook::Never(Reason::MassLost | Reason::SpreadStopped)) if follows_topology(world) => {
+    pub(crate) fn of(written: &[Update], world: &dyn World, sides: &Sides, evaluation: &Evaluation) -> Option<Self> {
+        match (written, evaluation.convergence) {
+            (_, Convergence::Never(Reason::UpdateLost)) => None,
+            ([], Convergence::Never(Reason::MassLost | Reason::SpreadStopped)) if follows_topology(world) => {
                 let reached = Graph::new(world, Direction::Both).reach(&[NodeId::new(1)], &|_, _| true);
                 reached.contains(&false).then_some(Self { kind: GapKind::NoLink, node: None })
             }
             (updates, _) => {
-                let is_missing = |update: &&Update| poll.dissenters().any(|node| !world.knows(node, **update));
+                let is_missing = |update: &&Update| evaluation.lagging_nodes().any(|node| !world.knows(node, **update));
                 Self::before_update(world, sides, *updates.iter().rfind(is_missing)?)
             }
         }

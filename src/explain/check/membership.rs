@@ -1,11 +1,11 @@
 //! The questions about membership: which nodes know that others have crashed, left, returned or been cut off.
 
-use super::obstacles::{self, Islands};
-use super::survey::{Audience, Expected, Survey};
+use super::obstacles::{self, Components};
+use super::view_counts::{Expected, Observers, ViewCounts};
 use super::{failover, staged_leave};
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
+use crate::explain::model::goal::Goal;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Topic;
 use crate::explain::output::{NodeAnswer, Waiting};
 use crate::protocol::{Belief, NodeId};
 use crate::report::Reason;
@@ -25,97 +25,115 @@ pub(crate) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
     if world.settings().nodes <= MAX_NODES_WITH_VIEW_SIZES { world.nodes().map(size).collect() } else { Vec::new() }
 }
 
-/// Builds the [`Survey`] that checks each node's membership view for `topic`. Returns `None` if the topic is not about
+/// Builds the [`ViewCounts`] that checks each node's membership view for `goal`. Returns `None` if the goal is not about
 /// membership, if a node that should leave is paused, or if none of the nodes that should return is running.
-pub(crate) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<Survey> {
+pub(crate) fn view_counts(goal: &Goal, world: &dyn World, sides: &Sides) -> Option<ViewCounts> {
     let is_running = |node: &NodeId| world.is_running(*node);
-    let (expected, audience, subjects) = match topic {
-        Topic::Dead(nodes) => {
-            (Expected::Gone, Audience::Others, nodes.iter().copied().filter(|node| !is_running(node)).collect())
+    let (expected, observers, subjects) = match goal {
+        Goal::Dead(nodes) => {
+            (Expected::Gone, Observers::Others, nodes.iter().copied().filter(|node| !is_running(node)).collect())
         }
-        Topic::Left { nodes, is_staged } if nodes.iter().all(|node| world.truth(*node) != Truth::Paused) => {
+        Goal::Left { nodes, is_staged } if nodes.iter().all(|node| world.truth(*node) != Truth::Paused) => {
             let is_agreed_on =
                 *is_staged && nodes.iter().any(|node| world.membership_changes(*node).pending_leave(*node).is_some());
-            (if is_agreed_on { Expected::Removed } else { Expected::Gone }, Audience::Others, nodes.clone())
+            (if is_agreed_on { Expected::Removed } else { Expected::Gone }, Observers::Others, nodes.clone())
         }
-        Topic::Back(nodes) if nodes.iter().any(is_running) => {
-            (Expected::Alive, Audience::Others, nodes.iter().copied().filter(is_running).collect())
+        Goal::Back(nodes) if nodes.iter().any(is_running) => {
+            (Expected::Alive, Observers::Others, nodes.iter().copied().filter(is_running).collect())
         }
-        Topic::Members => (Expected::Alive, Audience::Everyone, world.nodes().filter(is_running).collect()),
-        Topic::Split => {
+        Goal::Members => (Expected::Alive, Observers::Everyone, world.nodes().filter(is_running).collect()),
+        Goal::Split => {
             let up = world.nodes().filter(|node| world.truth(*node) != Truth::Crashed);
-            (Expected::Gone, Audience::OtherSides, up.collect())
+            (Expected::Gone, Observers::OtherSides, up.collect())
         }
         _ => return None,
     };
-    Some(Survey::new(world, sides, expected, audience, subjects))
+    Some(ViewCounts::new(world, sides, expected, observers, subjects))
 }
 
-pub(super) fn poll(topic: &Topic, world: &dyn World, sides: &Sides) -> Poll {
-    if let Some(survey) = survey(topic, world, sides) {
-        return ask(topic, world, sides, &survey);
+pub(super) fn evaluate(goal: &Goal, world: &dyn World, sides: &Sides) -> Evaluation {
+    if let Some(view_counts) = view_counts(goal, world, sides) {
+        return ask(goal, world, sides, &view_counts);
     }
-    let (Topic::Left { nodes, .. } | Topic::Back(nodes)) = topic else { unreachable!("the others have a survey") };
+    let (Goal::Left { nodes, .. } | Goal::Back(nodes)) = goal else { unreachable!("the others have a survey") };
     let mut ask = |node| if nodes.binary_search(&node).is_ok() { NodeAnswer::Unasked } else { NodeAnswer::No };
-    Poll::new(world, sides, &mut ask).pending(Outlook::without_nodes(world))
+    Evaluation::new(world, sides, &mut ask).pending(Convergence::without_nodes(world))
 }
 
-pub(crate) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey) -> Poll {
-    let mut poll = Poll::new(world, sides, &mut |node| survey.answer(node));
-    if matches!(topic, Topic::Dead(_)) && world.nodes().any(|node| world.is_running(node)) {
-        let is_asked = |node: &NodeId| !matches!(poll.answers[node.index()], NodeAnswer::Down | NodeAnswer::Unasked);
+pub(crate) fn ask(goal: &Goal, world: &dyn World, sides: &Sides, view_counts: &ViewCounts) -> Evaluation {
+    let mut evaluation = Evaluation::new(world, sides, &mut |node| view_counts.answer(node));
+    if matches!(goal, Goal::Dead(_)) && world.nodes().any(|node| world.is_running(node)) {
+        let is_asked =
+            |node: &NodeId| !matches!(evaluation.answers[node.index()], NodeAnswer::Down | NodeAnswer::Unasked);
         let asked: Vec<_> = world.nodes().filter(is_asked).collect();
         let is_unwatched = |subject: &NodeId| !asked.iter().any(|node| world.monitors(*node, *subject));
-        poll.unwatched = survey.subjects.iter().copied().filter(is_unwatched).collect();
+        evaluation.unwatched = view_counts.subjects.iter().copied().filter(is_unwatched).collect();
     }
-    judge(topic, world, sides, survey, poll)
+    judge(goal, world, sides, view_counts, evaluation)
 }
 
-/// Decides whether the membership views in `poll` have converged, and if not, what they are waiting for.
-pub(crate) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey, poll: Poll) -> Poll {
-    if let Topic::Left { nodes, is_staged: true } = topic
-        && let Some(outlook) = nodes.iter().find_map(|node| staged_leave::staging_outlook(world, *node))
+/// Decides whether the membership views in `evaluation` have converged, and if not, what they are waiting for.
+pub(crate) fn judge(
+    goal: &Goal,
+    world: &dyn World,
+    sides: &Sides,
+    view_counts: &ViewCounts,
+    evaluation: Evaluation,
+) -> Evaluation {
+    if let Goal::Left { nodes, is_staged: true } = goal
+        && let Some(convergence) = nodes.iter().find_map(|node| staged_leave::staging_convergence(world, *node))
     {
-        return poll.pending(outlook);
+        return evaluation.pending(convergence);
     }
-    if poll.yes == poll.total {
-        let is_complete = poll.unwatched.is_empty();
-        return if is_complete { poll.unanimous(world) } else { poll.pending(Outlook::Never(Reason::Unwatched)) };
+    if evaluation.yes == evaluation.total {
+        let is_complete = evaluation.unwatched.is_empty();
+        return if is_complete {
+            evaluation.unanimous(world)
+        } else {
+            evaluation.pending(Convergence::Never(Reason::Unwatched))
+        };
     }
-    if survey.expected == Expected::Removed {
-        let outlook = staged_leave::committed_outlook(world, sides, &survey.subjects, &poll);
-        return poll.pending(outlook);
+    if view_counts.expected == Expected::Removed {
+        let convergence = staged_leave::committed_convergence(world, sides, &view_counts.subjects, &evaluation);
+        return evaluation.pending(convergence);
     }
     let is_running = |node: &NodeId| world.is_running(*node);
-    let mut subjects = survey.subjects.iter();
-    let waiting = match (topic, outlook(world, sides, survey, &poll)) {
-        (Topic::Left { .. }, Outlook::Waiting(_)) if poll.yes == 0 && subjects.any(is_running) => Waiting::Departure,
-        (_, outlook) => return poll.pending(outlook),
+    let mut subjects = view_counts.subjects.iter();
+    let waiting = match (goal, convergence(world, sides, view_counts, &evaluation)) {
+        (Goal::Left { .. }, Convergence::Waiting(_)) if evaluation.yes == 0 && subjects.any(is_running) => {
+            Waiting::Departure
+        }
+        (_, convergence) => return evaluation.pending(convergence),
     };
-    poll.pending(Outlook::Waiting(waiting))
+    evaluation.pending(Convergence::Waiting(waiting))
 }
 
-fn outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Outlook {
-    if survey.expected == Expected::Alive {
-        return reunion_outlook(world, sides, survey, poll);
+fn convergence(world: &dyn World, sides: &Sides, view_counts: &ViewCounts, evaluation: &Evaluation) -> Convergence {
+    if view_counts.expected == Expected::Alive {
+        return reunion_convergence(world, sides, view_counts, evaluation);
     }
-    let running = || poll.dissenters().filter(|node| world.is_running(*node));
+    let running = || evaluation.lagging_nodes().filter(|node| world.is_running(*node));
     let suspects = |node: NodeId| {
-        poll.answers[node.index()] == NodeAnswer::Doubt
-            && survey.mistake(node).is_some_and(|other| world.belief(node, other) == Belief::Suspect)
+        evaluation.answers[node.index()] == NodeAnswer::Doubt
+            && view_counts.mistake(node).is_some_and(|other| world.belief(node, other) == Belief::Suspect)
     };
     if running().next().is_none() {
-        return Outlook::Waiting(Waiting::Resume);
+        return Convergence::Waiting(Waiting::Resume);
     }
     let doubters = if world.has_shards() && running().all(suspects) { running().collect() } else { Vec::new() };
-    let waiting = if poll.doubt > 0 && running().any(suspects) { Waiting::Suspicion } else { Waiting::Detection };
-    failover::verdict_outlook(world, sides, &doubters).unwrap_or(Outlook::Waiting(waiting))
+    let waiting = if evaluation.doubt > 0 && running().any(suspects) { Waiting::Suspicion } else { Waiting::Detection };
+    failover::verdict_convergence(world, sides, &doubters).unwrap_or(Convergence::Waiting(waiting))
 }
 
 /// Returns what the nodes are waiting for before they all see each other alive. Time alone helps as long as some node
 /// has the wrong status for a peer that it can hear from.
-fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Outlook {
-    let islands = Islands::of(world, sides);
+fn reunion_convergence(
+    world: &dyn World,
+    sides: &Sides,
+    view_counts: &ViewCounts,
+    evaluation: &Evaluation,
+) -> Convergence {
+    let components = Components::of(world, sides);
     // If only one of two nodes lists the other, that node still gets replies from it.
     let can_ask = |node, subject| {
         world.is_running(node)
@@ -124,21 +142,24 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
             && world.trusts_gossip(node, subject) == Some(true)
     };
     let can_learn = |node: NodeId| {
-        let subjects = survey.mistake(node).into_iter().chain(survey.subjects.iter().copied());
-        let mut near = subjects.filter(|subject| islands.get(*subject) == islands.get(node) || can_ask(node, *subject));
-        near.any(|subject| survey.is_wrong(world, sides, node, subject))
+        let subjects = view_counts.mistake(node).into_iter().chain(view_counts.subjects.iter().copied());
+        let mut near =
+            subjects.filter(|subject| components.get(*subject) == components.get(node) || can_ask(node, *subject));
+        near.any(|subject| view_counts.is_wrong(world, sides, node, subject))
     };
-    let is_crossing = |from, to| world.is_running(to) && islands.get(from) != islands.get(to) && !world.has_shards();
+    let is_crossing =
+        |from, to| world.is_running(to) && components.get(from) != components.get(to) && !world.has_shards();
     let is_resent = |from, to, _| is_crossing(from, to) && sides.is_open(world, from, to);
-    if poll.dissenters().any(can_learn) || world.is_arriving(&is_crossing) || world.is_undelivered(&is_resent) {
-        return Outlook::Waiting(if world.loses_everything() { Waiting::Loss } else { Waiting::Reconnect });
+    if evaluation.lagging_nodes().any(can_learn) || world.is_arriving(&is_crossing) || world.is_undelivered(&is_resent)
+    {
+        return Convergence::Waiting(if world.loses_everything() { Waiting::Loss } else { Waiting::Reconnect });
     }
-    let node = poll.dissenters().min_by_key(|node| !world.is_running(*node));
-    let mistake = node.and_then(|node| Some((node, survey.mistake(node)?)));
+    let node = evaluation.lagging_nodes().min_by_key(|node| !world.is_running(*node));
+    let mistake = node.and_then(|node| Some((node, view_counts.mistake(node)?)));
     // A node's last heartbeats keep spreading on the other side until they time out there.
     let is_still_rumored = |(node, subject): &(NodeId, NodeId)| {
         let vouches =
-            |other| islands.get(other) == islands.get(*node) && world.belief(other, *subject) == Belief::Alive;
+            |other| components.get(other) == components.get(*node) && world.belief(other, *subject) == Belief::Alive;
         world.mechanisms().relays
             && world.is_running(*node)
             && sides.side(*node) != sides.side(*subject)
@@ -146,5 +167,7 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
     };
     mistake
         .filter(|mistake| !is_still_rumored(mistake))
-        .map_or(Outlook::Waiting(Waiting::Reconnect), |(node, subject)| obstacles::between(world, sides, node, subject))
+        .map_or(Convergence::Waiting(Waiting::Reconnect), |(node, subject)| {
+            obstacles::between(world, sides, node, subject)
+        })
 }

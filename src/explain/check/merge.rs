@@ -102,7 +102,11 @@ fn describe_versions(world: &dyn World, updates: &[Update], counts: fn(&u32, &u3
     let lost = if has_reused_version(world) { count_lost(world, &all, &erased) } else { 0 };
     let is_listed = all.len() <= MAX_LISTED_WRITES && !all.iter().any(|write| world.is_removal(*write));
     let named = |write: &Update| {
-        Some(MergedWrite { at: micros(tally.of(*write)?.born), node: write.subject, name: world.update_name(*write) })
+        Some(MergedWrite {
+            at: micros(tally.of(*write)?.written_at),
+            node: write.subject,
+            name: world.update_name(*write),
+        })
     };
     let writes = if is_listed { all.iter().filter_map(named).collect() } else { Vec::new() };
     let is_latest = all.last().copied() == tally.latest();

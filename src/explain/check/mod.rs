@@ -1,4 +1,4 @@
-//! Checks whether a topic's condition holds now, and if not, why. Start with [`poll`].
+//! Checks whether a goal's condition holds now, and if not, why. Start with [`evaluation`].
 
 pub(super) mod access;
 pub(super) mod backlog;
@@ -14,25 +14,25 @@ pub(super) mod seats;
 pub(super) mod spread;
 pub(super) mod staged_leave;
 pub(super) mod store;
-pub(super) mod survey;
+pub(super) mod view_counts;
 
-use super::model::poll::Poll;
+use super::model::evaluation::Evaluation;
+use super::model::goal::Goal;
 use super::model::sides::Sides;
-use super::model::topic::Topic;
 use crate::sim::query::World;
 
-/// Checks `topic` at every node.
-pub(super) fn poll(topic: &Topic, world: &dyn World, sides: &Sides) -> Poll {
-    match topic {
-        Topic::Updates(updates) => spread::updates(world, sides, updates),
-        Topic::Held { writer, position } => spread::held(world, sides, *writer, *position),
-        Topic::Average => spread::average(world, sides),
-        Topic::Dead(_) | Topic::Left { .. } | Topic::Back(_) | Topic::Split | Topic::Members => {
-            membership::poll(topic, world, sides)
+/// Checks `goal` at every node.
+pub(super) fn evaluate(goal: &Goal, world: &dyn World, sides: &Sides) -> Evaluation {
+    match goal {
+        Goal::Updates(updates) => spread::updates(world, sides, updates),
+        Goal::Held { writer, position } => spread::held(world, sides, *writer, *position),
+        Goal::Average => spread::average(world, sides),
+        Goal::Dead(_) | Goal::Left { .. } | Goal::Back(_) | Goal::Split | Goal::Members => {
+            membership::evaluate(goal, world, sides)
         }
-        Topic::Service(masters) => failover::service(world, sides, masters),
-        Topic::Leader => failover::leader(world, sides),
-        Topic::Write(write) if write.others.is_empty() => store::poll(world, sides, write),
-        Topic::Write(write) => backlog::poll(world, sides, write),
+        Goal::Service(masters) => failover::service(world, sides, masters),
+        Goal::Leader => failover::leader(world, sides),
+        Goal::Write(write) if write.others.is_empty() => store::evaluate(world, sides, write),
+        Goal::Write(write) => backlog::evaluate(world, sides, write),
     }
 }

@@ -1,7 +1,7 @@
 //! Finds what keeps an update from a node: cuts, total packet loss, gaps in the topology, or members that lost touch.
 
 use super::gap::{self, follows_topology};
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
 use crate::explain::model::sides::Sides;
 use crate::explain::output::{Gap, Waiting};
 use crate::protocol::{Belief, Knowledge, NodeId, Update};
@@ -13,10 +13,15 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 /// Returns what blocks `update`, or `None` if it can still reach a node that lacks it.
-pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
-    let is_target = |node| poll.dissents(node);
+pub(super) fn of_update(
+    world: &dyn World,
+    sides: &Sides,
+    update: Update,
+    evaluation: &Evaluation,
+) -> Option<Convergence> {
+    let is_target = |node| evaluation.is_lagging(node);
     if world.loses_everything() {
-        return (!world.is_arriving(&|_, _| true)).then_some(Outlook::Waiting(Waiting::Loss));
+        return (!world.is_arriving(&|_, _| true)).then_some(Convergence::Waiting(Waiting::Loss));
     }
     let hub = world.mechanisms().hub;
     let informed_hub = hub.filter(|hub| world.knows(*hub, update));
@@ -35,11 +40,11 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     let can_learn = |node| !world.mechanisms().needs_live_writer || node != update.subject;
     let is_next = |node| only_target.map_or_else(|| is_target(node) && can_learn(node), |only| only == node);
     let can_pass = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
-        let islands = LazyCell::new(|| Islands::among(world, sides, acts));
+        let components = LazyCell::new(|| Components::among(world, sides, acts));
         let will_relay = |node| {
             !world.mechanisms().needs_live_writer
                 || world.belief(node, update.subject) == Belief::Alive
-                || islands.get(node) == islands.get(update.subject)
+                || components.get(node) == components.get(update.subject)
         };
         let can_send = |node| acts(node) && is_source(node) && will_relay(node);
         has_link(world, sides, &can_send, &|node| acts(node) && is_next(node))
@@ -58,11 +63,11 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     if is_sent {
         let crashed = BTreeSet::from_iter(world.tally().detection.crashes().iter().map(|crash| crash.node));
         if !world.is_undelivered(&|from, _, tells| tells && (world.knows(from, update) || crashed.contains(&from))) {
-            return Some(Outlook::Never(Reason::SpreadStopped));
+            return Some(Convergence::Never(Reason::SpreadStopped));
         }
     }
     let awaits_paused = is_sent
-        && poll.dissenters().any(|node| !is_running(node))
+        && evaluation.lagging_nodes().any(|node| !is_running(node))
         && !world.is_undelivered(&|from, to, tells| tells && is_running(to) && sides.is_open(world, from, to));
     if !awaits_paused && can_pass(sides, &is_running) || is_on_its_way() {
         return None;
@@ -72,14 +77,14 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
         true => !world.nodes().all(is_up) && !Gap::before_update(world, sides, update).is_some_and(Gap::is_permanent),
         false => can_pass(&whole, &|_| true),
     };
-    Some(Outlook::Waiting(if !awaits_paused && can_pass(&whole, &is_running) {
+    Some(Convergence::Waiting(if !awaits_paused && can_pass(&whole, &is_running) {
         Waiting::Heal
     } else if awaits_paused || can_pass(&whole, &is_up) {
         Waiting::Resume
     } else if could_restart_help {
         Waiting::Restart
     } else {
-        return Some(Outlook::Never(Reason::SpreadStopped));
+        return Some(Convergence::Never(Reason::SpreadStopped));
     }))
 }
 
@@ -111,7 +116,7 @@ fn has_link(
     sides.representatives(world, is_source).iter().any(|from| targets.iter().any(|to| sides.is_open(world, *from, *to)))
 }
 
-/// Returns whether two nodes contact each other directly. This cheap check saves computing [`Islands`] in a healthy
+/// Returns whether two nodes contact each other directly. This cheap check saves computing [`Components`] in a healthy
 /// cluster.
 pub(super) fn are_in_touch(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> bool {
     let contacts = |from, to| {
@@ -122,29 +127,32 @@ pub(super) fn are_in_touch(world: &dyn World, sides: &Sides, a: NodeId, b: NodeI
 }
 
 /// The connected components of the running nodes: the groups within which updates can travel.
-pub(super) struct Islands(Vec<Option<NodeId>>);
+pub(super) struct Components(Vec<Option<NodeId>>);
 
-impl Islands {
+impl Components {
     pub fn of(world: &dyn World, sides: &Sides) -> Self {
         Self::among(world, sides, &|node| world.is_running(node))
     }
 
     fn among(world: &dyn World, sides: &Sides, acts: &dyn Fn(NodeId) -> bool) -> Self {
-        let mut islands = Self(world.nodes().map(|node| acts(node).then_some(node)).collect());
+        let mut components = Self(world.nodes().map(|node| acts(node).then_some(node)).collect());
         if follows_topology(world) {
             for node in world.nodes().filter(|node| acts(*node)) {
                 let is_near = |peer: &NodeId| {
                     acts(*peer) && (sides.is_open(world, node, *peer) || sides.is_open(world, *peer, node))
                 };
-                world.topology().neighbours(node).filter(is_near).for_each(|peer| islands.merge(node, peer));
+                world.topology().neighbours(node).filter(is_near).for_each(|peer| components.merge(node, peer));
             }
         } else {
             let mut by_side = vec![Vec::new(); sides.count()];
             world.nodes().filter(|node| acts(*node)).for_each(|node| by_side[sides.side(node)].push(node));
-            by_side.into_iter().for_each(|nodes| islands.merge_members(world, nodes));
+            by_side.into_iter().for_each(|nodes| components.merge_members(world, nodes));
         }
-        world.nodes().filter(|node| acts(*node)).for_each(|node| islands.0[node.index()] = Some(islands.root(node)));
-        islands
+        world
+            .nodes()
+            .filter(|node| acts(*node))
+            .for_each(|node| components.0[node.index()] = Some(components.root(node)));
+        components
     }
 
     /// Merges the nodes of one side, except for groups that have declared each other dead and will not reconnect.
@@ -213,8 +221,8 @@ impl Islands {
 
 /// Returns whether some running nodes of a network without partitions will never hear from each other.
 pub(crate) fn needs_join(world: &dyn World, sides: &Sides) -> bool {
-    let islands = Islands::of(world, sides);
-    let distinct: BTreeSet<_> = world.nodes().filter_map(|node| islands.get(node)).collect();
+    let components = Components::of(world, sides);
+    let distinct: BTreeSet<_> = world.nodes().filter_map(|node| components.get(node)).collect();
     distinct.len() > 1 && !follows_topology(world)
 }
 
@@ -234,8 +242,8 @@ fn extract_reachable(start: NodeId, nodes: &mut Vec<NodeId>, leads: &dyn Fn(Node
 /// Returns the nodes that `node` was last told to join through, if any were named.
 fn join_contacts(world: &dyn World, node: NodeId) -> Option<Vec<NodeId>> {
     let names = |nodes| world.selected(nodes, false).contains(&node);
-    let latest = world.commands()[..world.acted()].iter().rev().find_map(|timed| match &timed.command {
-        Command::Own(own) if world.is_join(&own.deed) && names(&own.nodes) => Some(own.others.as_ref()),
+    let latest = world.commands()[..world.executed()].iter().rev().find_map(|timed| match &timed.command {
+        Command::Custom(custom) if world.is_join(&custom.deed) && names(&custom.nodes) => Some(custom.others.as_ref()),
         Command::Restart(nodes, ..) if names(nodes) => Some(None),
         _ => None,
     });
@@ -246,12 +254,12 @@ fn join_contacts(world: &dyn World, node: NodeId) -> Option<Vec<NodeId>> {
 }
 
 /// Returns the user action needed before `a` can hear from `b`, which is in another connected component.
-pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> Outlook {
+pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> Convergence {
     let joins = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
-        let islands = Islands::among(world, sides, acts);
-        islands.get(a) == islands.get(b)
+        let components = Components::among(world, sides, acts);
+        components.get(a) == components.get(b)
     };
-    Outlook::Waiting(if sides.side(a) != sides.side(b) {
+    Convergence::Waiting(if sides.side(a) != sides.side(b) {
         Waiting::Heal
     } else if !world.is_running(a) || !world.is_running(b) || joins(sides, &|node| world.is_up(node)) {
         Waiting::Resume
@@ -262,6 +270,6 @@ pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) ->
     } else if joins(&Sides::default(), &|_| true) {
         Waiting::Heal
     } else {
-        return Outlook::Never(Reason::SpreadStopped);
+        return Convergence::Never(Reason::SpreadStopped);
     })
 }

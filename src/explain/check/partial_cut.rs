@@ -4,9 +4,9 @@
 //! link has arrived. The rest needs replies, and so both directions.
 
 use super::{membership, spread, store};
-use crate::explain::model::poll::Poll;
+use crate::explain::model::evaluation::Evaluation;
+use crate::explain::model::goal::Goal;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Topic;
 use crate::explain::output::{NodeAnswer, Waiting};
 use crate::protocol::NodeId;
 use crate::report::Detector;
@@ -14,42 +14,48 @@ use crate::sim::query::World;
 
 /// Returns what the cluster is waiting for: `Heal` if there is no way around the cut, `usual` if the cut does not
 /// matter, and otherwise `Detour`.
-pub(crate) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll, usual: Waiting) -> Waiting {
+pub(crate) fn waiting(
+    goal: &Goal,
+    world: &dyn World,
+    sides: &Sides,
+    evaluation: &Evaluation,
+    usual: Waiting,
+) -> Waiting {
     let running = |is_wanted: &dyn Fn(NodeId) -> bool| {
         sides.representatives(world, &|node| world.is_running(node) && is_wanted(node))
     };
-    let are_apart_from_dissenters = |is_holder: &dyn Fn(NodeId) -> bool| {
-        let dissenters = running(&|node| poll.dissents(node));
-        !running(is_holder).iter().any(|holder| dissenters.iter().any(|node| world.are_linked(*holder, *node)))
+    let are_apart_from_lagging_nodes = |is_holder: &dyn Fn(NodeId) -> bool| {
+        let lagging_nodes = running(&|node| evaluation.is_lagging(node));
+        !running(is_holder).iter().any(|holder| lagging_nodes.iter().any(|node| world.are_linked(*holder, *node)))
     };
-    let is_blocked = match topic {
+    let is_blocked = match goal {
         // Timeouts need no messages, unless declaring a node dead takes a majority.
-        Topic::Dead(_) | Topic::Split if !world.has_shards() => return usual,
+        Goal::Dead(_) | Goal::Split if !world.has_shards() => return usual,
         // Stores gossip over TCP.
-        Topic::Updates(_) | Topic::Held { .. } if world.clients().is_some() => {
-            are_apart_from_dissenters(&|node| poll.answers[node.index()] == NodeAnswer::Yes)
+        Goal::Updates(_) | Goal::Held { .. } if world.clients().is_some() => {
+            are_apart_from_lagging_nodes(&|node| evaluation.answers[node.index()] == NodeAnswer::Yes)
         }
-        Topic::Updates(_) | Topic::Held { .. } => spread::written(topic, world).iter().any(|update| {
-            world.recipients(*update).is_some() && are_apart_from_dissenters(&|node| world.knows(node, *update))
+        Goal::Updates(_) | Goal::Held { .. } => spread::written(goal, world).iter().any(|update| {
+            world.recipients(*update).is_some() && are_apart_from_lagging_nodes(&|node| world.knows(node, *update))
         }),
-        Topic::Write(write) => {
+        Goal::Write(write) => {
             let holders = store::holders(world, write);
-            are_apart_from_dissenters(&|node| holders.contains(&node))
+            are_apart_from_lagging_nodes(&|node| holders.contains(&node))
         }
-        Topic::Back(_) | Topic::Members => is_reunion_blocked(topic, world, sides, poll),
-        Topic::Leader => is_election_blocked(world, sides),
-        Topic::Service(_) => usual == Waiting::Rejoin && is_refusing_node_cut_off(world, sides, poll),
-        Topic::Average | Topic::Dead(_) | Topic::Left { .. } | Topic::Split => false,
+        Goal::Back(_) | Goal::Members => is_reunion_blocked(goal, world, sides, evaluation),
+        Goal::Leader => is_election_blocked(world, sides),
+        Goal::Service(_) => usual == Waiting::Rejoin && is_refusing_node_cut_off(world, sides, evaluation),
+        Goal::Average | Goal::Dead(_) | Goal::Left { .. } | Goal::Split => false,
     };
     if is_blocked { Waiting::Heal } else { Waiting::Detour }
 }
 
 /// Returns whether some node has the wrong status for a peer from which it cannot hear.
-fn is_reunion_blocked(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> bool {
-    let Some(survey) = membership::survey(topic, world, sides) else { return false };
+fn is_reunion_blocked(goal: &Goal, world: &dyn World, sides: &Sides, evaluation: &Evaluation) -> bool {
+    let Some(view_counts) = membership::view_counts(goal, world, sides) else { return false };
     // Stores and sharded clusters mark a node alive only after a direct reply from it.
     let (needs_reply, groups) = (world.clients().is_some() || world.has_shards(), Sides::two_way(world));
-    let mut mistakes = poll.dissenters().filter_map(|node| Some((node, survey.mistake(node)?)));
+    let mut mistakes = evaluation.lagging_nodes().filter_map(|node| Some((node, view_counts.mistake(node)?)));
     mistakes.any(|(node, subject)| match needs_reply {
         true => !world.are_linked(node, subject),
         false if world.mechanisms().relays && world.mechanisms().detector != Some(Detector::Suspicion) => {
@@ -83,9 +89,9 @@ fn is_election_blocked(world: &dyn World, sides: &Sides) -> bool {
 }
 
 /// Returns whether a node that refuses clients is connected to none of the masters that serve on its side.
-fn is_refusing_node_cut_off(world: &dyn World, sides: &Sides, poll: &Poll) -> bool {
-    let masters = sides.representatives(world, &|node| poll.answers[node.index()] == NodeAnswer::Yes);
-    poll.dissenters().any(|node| {
+fn is_refusing_node_cut_off(world: &dyn World, sides: &Sides, evaluation: &Evaluation) -> bool {
+    let masters = sides.representatives(world, &|node| evaluation.answers[node.index()] == NodeAnswer::Yes);
+    evaluation.lagging_nodes().any(|node| {
         masters.iter().any(|master| sides.side(*master) == sides.side(node))
             && !masters.iter().any(|master| world.are_linked(node, *master))
     })

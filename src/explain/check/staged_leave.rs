@@ -1,7 +1,7 @@
 //! Determines what a leave is waiting for, in protocols where it is staged, committed, and then agreed on by all
 //! members.
 
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
 use crate::explain::model::sides::Sides;
 use crate::explain::output::Waiting;
 use crate::protocol::{Belief, NodeId};
@@ -10,19 +10,28 @@ use crate::sim::command::Command;
 use crate::sim::query::{Truth, World};
 
 /// Returns what a committed leave waits for while some node still lists a leaving node as a member.
-pub(super) fn committed_outlook(world: &dyn World, sides: &Sides, subjects: &[NodeId], poll: &Poll) -> Outlook {
+pub(super) fn committed_convergence(
+    world: &dyn World,
+    sides: &Sides,
+    subjects: &[NodeId],
+    evaluation: &Evaluation,
+) -> Convergence {
     let mut needed = None;
-    for node in poll.dissenters().filter(|node| world.is_running(*node)) {
+    for node in evaluation.lagging_nodes().filter(|node| world.is_running(*node)) {
         for subject in subjects.iter().filter(|subject| !is_removed(world.belief(node, **subject))) {
             let Some(action) = needed_action(world, sides, node, *subject) else {
-                return Outlook::Waiting(if world.loses_everything() { Waiting::Loss } else { Waiting::Departure });
+                return Convergence::Waiting(if world.loses_everything() { Waiting::Loss } else { Waiting::Departure });
             };
             needed.get_or_insert(action);
         }
     }
     // A message that left before the fault may be the last one that was needed.
     let is_late = |from, to| world.is_running(to) && obstacle(world, sides, to, from).is_some();
-    Outlook::Waiting(if world.is_arriving(&is_late) { Waiting::Departure } else { needed.unwrap_or(Waiting::Resume) })
+    Convergence::Waiting(if world.is_arriving(&is_late) {
+        Waiting::Departure
+    } else {
+        needed.unwrap_or(Waiting::Resume)
+    })
 }
 
 /// Returns whether `belief` means that a member is no longer listed at all, not even as down.
@@ -53,27 +62,27 @@ pub(crate) fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: Nod
 }
 
 /// Returns what a staged leave needs before it can begin, or `None` once it has begun.
-pub(super) fn staging_outlook(world: &dyn World, subject: NodeId) -> Option<Outlook> {
+pub(super) fn staging_convergence(world: &dyn World, subject: NodeId) -> Option<Convergence> {
     let phases =
         world.nodes().filter_map(|node| world.membership_changes(node).command_phase(Intent::StageLeave, subject));
     let (needed, without) = match phases.max() {
-        None => return (!is_committed(world)).then_some(Outlook::Waiting(Waiting::Commit)),
-        Some(CommandPhase::Absent) => (Intent::StageLeave, Outlook::Never(Reason::NotStaged)),
-        Some(CommandPhase::Staged) => (Intent::Commit, Outlook::Waiting(Waiting::Commit)),
+        None => return (!is_committed(world)).then_some(Convergence::Waiting(Waiting::Commit)),
+        Some(CommandPhase::Absent) => (Intent::StageLeave, Convergence::Never(Reason::NotStaged)),
+        Some(CommandPhase::Staged) => (Intent::Commit, Convergence::Waiting(Waiting::Commit)),
         Some(CommandPhase::Active) => return None,
     };
     Some(match world.forwarded_command(needed) {
         None => without,
-        Some((_, to)) if world.is_frozen(to) => Outlook::Waiting(Waiting::Resume),
+        Some((_, to)) if world.is_frozen(to) => Convergence::Waiting(Waiting::Resume),
         // The forwarded command either arrives, or is lost when its connection times out.
-        Some(_) => Outlook::Waiting(Waiting::Departure),
+        Some(_) => Convergence::Waiting(Waiting::Departure),
     })
 }
 
 /// Returns whether a commit has followed the latest staged leave.
 fn is_committed(world: &dyn World) -> bool {
-    let mut intents = world.commands()[..world.acted()].iter().rev().filter_map(|timed| match &timed.command {
-        Command::Own(own) => world.intent(&own.deed),
+    let mut intents = world.commands()[..world.executed()].iter().rev().filter_map(|timed| match &timed.command {
+        Command::Custom(custom) => world.intent(&custom.deed),
         _ => None,
     });
     intents.find(|intent| matches!(intent, Intent::Commit | Intent::StageLeave)) == Some(Intent::Commit)

@@ -1,8 +1,8 @@
 //! Tracks a write to a key-value store: which replicas have it, and what the client received.
 
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
+use crate::explain::model::goal::Write;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Write;
 use crate::explain::output::{
     ClientVerdict, NodeAnswer, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Waiting,
 };
@@ -111,7 +111,7 @@ pub(crate) struct Watch {
 impl Watch {
     pub fn new(world: &dyn World, sides: &Sides, write: &Write) -> Self {
         let change = write.request.map(|index| Change::of(world, index));
-        let answers = poll(world, sides, write).answers;
+        let answers = evaluate(world, sides, write).answers;
         Self { write: write.clone(), change, answers, rings: replica_lists(world, &write.key) }
     }
 
@@ -249,66 +249,73 @@ pub(crate) fn client(world: &dyn World, index: usize) -> StoreClient {
     }
 }
 
-/// Adds those of `replicas` that have crashed to the poll's totals, because the write is not complete without them.
-pub(crate) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], poll: &mut Poll) {
+/// Adds those of `replicas` that have crashed to the evaluation's totals, because the write is not complete without them.
+pub(crate) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], evaluation: &mut Evaluation) {
     for node in world.nodes().filter(|node| world.truth(*node) == Truth::Crashed && replicas.contains(node)) {
-        poll.total += 1;
-        poll.sides[sides.side(node)].total += 1;
+        evaluation.total += 1;
+        evaluation.sides[sides.side(node)].total += 1;
     }
 }
 
 /// Checks which replicas have a single write, ignoring `write.others`.
-pub(crate) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
+pub(crate) fn evaluate(world: &dyn World, sides: &Sides, write: &Write) -> Evaluation {
     let replicas = write.request.map(|_| replicas(world, &write.key)).unwrap_or_default();
     let change = write.request.map(|index| Change::of(world, index));
-    let mut poll = Poll::new(world, sides, &mut |node| match replicas.contains(&node) {
+    let mut evaluation = Evaluation::new(world, sides, &mut |node| match replicas.contains(&node) {
         true => NodeAnswer::of(change.as_ref().is_some_and(|change| change.is_at(world, node, None))),
         false => NodeAnswer::Unasked,
     });
-    poll.noun = "replicas";
+    evaluation.noun = "replicas";
     let Some(change) = change else {
-        return poll.pending(Outlook::Never(Reason::NoUpdate));
+        return evaluation.pending(Convergence::Never(Reason::NoUpdate));
     };
-    (poll.value, poll.is_removal) = (change.item(), change.request.is_removal);
-    count_crashed(world, sides, &replicas, &mut poll);
-    let outlook = if poll.yes == poll.total {
-        poll.outlook
+    (evaluation.value, evaluation.is_removal) = (change.item(), change.request.is_removal);
+    count_crashed(world, sides, &replicas, &mut evaluation);
+    let convergence = if evaluation.yes == evaluation.total {
+        evaluation.convergence
     } else if change.request.is_waiting() {
-        Outlook::Waiting(if world.is_running(change.request.node) { Waiting::Client } else { Waiting::Resume })
-    } else if poll.yes == 0
+        Convergence::Waiting(if world.is_running(change.request.node) { Waiting::Client } else { Waiting::Resume })
+    } else if evaluation.yes == 0
         && change.request.failed.is_none()
         && replicas.iter().all(|node| change.is_overwritten_at(world, *node))
     {
-        Outlook::Never(Reason::Overwritten)
+        Convergence::Never(Reason::Overwritten)
     } else if change.may_be_forwarded(world)
         || !change.versions.is_empty() && world.is_arriving(&|from, _| !world.is_running(from))
     {
         // A node may have passed the write on just before it stopped.
-        Outlook::Waiting(Waiting::Gossip)
+        Convergence::Waiting(Waiting::Gossip)
     } else if is_refused(world, write) {
-        Outlook::Never(Reason::NoAnswers)
+        Convergence::Never(Reason::NoAnswers)
     } else {
-        outlook(world, sides, &poll, &change.holders(world))
+        convergence(world, sides, &evaluation, &change.holders(world))
     };
-    poll.pending(outlook)
+    evaluation.pending(convergence)
 }
 
-fn outlook(world: &dyn World, sides: &Sides, poll: &Poll, holders: &[(NodeId, Option<NodeId>)]) -> Outlook {
+fn convergence(
+    world: &dyn World,
+    sides: &Sides,
+    evaluation: &Evaluation,
+    holders: &[(NodeId, Option<NodeId>)],
+) -> Convergence {
     if holders.is_empty() {
-        return Outlook::Never(Reason::UpdateLost);
+        return Convergence::Never(Reason::UpdateLost);
     }
     let running = || holders.iter().filter(|(holder, _)| world.is_running(*holder));
     let sources = |node| running().filter(move |(holder, _)| sides.side(*holder) == sides.side(node));
     let is_owed = |node| sources(node).any(|(_, hint_for)| *hint_for == Some(node));
-    let mut reachable = poll.dissenters().filter(|node| world.is_running(*node) && sources(*node).next().is_some());
+    let mut reachable =
+        evaluation.lagging_nodes().filter(|node| world.is_running(*node) && sources(*node).next().is_some());
     // A paused node with the write is worth waiting for only if no running node has the write, and a replica is up to
     // receive it.
-    let needs_holder = running().next().is_none() && poll.dissenters().next().is_some();
-    let mut needed = poll.dissenters().chain(holders.iter().filter(|_| needs_holder).map(|(holder, _)| *holder));
-    Outlook::Waiting(match reachable.clone().next() {
+    let needs_holder = running().next().is_none() && evaluation.lagging_nodes().next().is_some();
+    let mut needed =
+        evaluation.lagging_nodes().chain(holders.iter().filter(|_| needs_holder).map(|(holder, _)| *holder));
+    Convergence::Waiting(match reachable.clone().next() {
         Some(_) if reachable.any(is_owed) => Waiting::Handoff,
         Some(_) => Waiting::Repair,
-        None if !needs_holder && poll.dissenters().any(|node| world.is_running(node)) => Waiting::Heal,
+        None if !needs_holder && evaluation.lagging_nodes().any(|node| world.is_running(node)) => Waiting::Heal,
         None if needed.any(|node| world.truth(node) == Truth::Paused) => Waiting::Resume,
         None => Waiting::Restart,
     })

@@ -1,5 +1,5 @@
-//! The terms that the higher layers share: a topic, its poll, and the sides of a partition.
+//! The terms that the higher layers share: a goal, its evaluation, and the sides of a partition.
 
-pub(super) mod poll;
+pub(super) mod evaluation;
+pub(super) mod goal;
 pub(super) mod sides;
-pub(super) mod topic;

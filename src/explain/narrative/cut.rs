@@ -1,8 +1,8 @@
 //! The narrative steps after a link is cut: which messages are lost, and whether that causes a false suspicion.
 
-use super::incident::What;
+use super::incident::IncidentKind;
 use super::outline::Draft;
-use super::{ArrowRole, Case, NarrativeArrow, NarrativeStepId as Id};
+use super::{ArrowRole, NarrativeArrow, NarrativeInput, NarrativeStepId as Id};
 use crate::explain::output::{NodeAnswer, QuestionAction, QuestionLink};
 use crate::observe::Fate;
 use crate::observe::event::{Event, Kind};
@@ -27,7 +27,7 @@ fn blocked<'a>(arrow: NarrativeArrow) -> Draft<'a> {
     Draft { lead_ups: vec![arrow], ..draft }
 }
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     /// Returns the narrative steps that show how the failure detector reacts to a cut link. Empty unless the action was
     /// about a single link.
     pub(super) fn link_failure(&self) -> Vec<Option<Draft<'_>>> {
@@ -107,7 +107,8 @@ impl Case<'_> {
 
     /// Returns the step in which one end of the link first accuses the other.
     fn false_alarm(&self, link: QuestionLink) -> Option<Draft<'_>> {
-        let mut doubts = self.window().filter(|one| matches!(one.what, What::Answer { old: NodeAnswer::Yes, .. }));
+        let mut doubts =
+            self.window().filter(|one| matches!(one.what, IncidentKind::Answer { old: NodeAnswer::Yes, .. }));
         doubts
             .find(|one| one.is_own_finding() && one.subject.is_some_and(|peer| link.joins(one.node, peer)))
             .map(|first| self.accusation(first))

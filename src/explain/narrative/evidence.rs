@@ -1,8 +1,8 @@
 //! Searches a trace for the messages that led up to an [`Incident`], such as a node's first suspicion.
 
-use super::incident::{Incident, What};
-use super::witness::Witness;
-use super::{ArrowRole, Case, NarrativeArrow, client_of};
+use super::incident::{Incident, IncidentKind};
+use super::replay_monitor::ReplayMonitor;
+use super::{ArrowRole, NarrativeArrow, NarrativeInput, client_of};
 use crate::explain::causes::Chain;
 use crate::explain::output::Trigger;
 use crate::observe::event::{Event, Kind};
@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 pub(super) struct Evidence<'a> {
     pub tracer: &'a Tracer,
-    pub witness: &'a Witness,
+    pub replay_monitor: &'a ReplayMonitor,
     /// The time at which the trace ends, in microseconds.
     pub end: f64,
     chain: RefCell<Chain<'a>>,
@@ -28,10 +28,16 @@ pub(super) struct Evidence<'a> {
 
 impl<'a> Evidence<'a> {
     pub fn new(replay: &'a dyn World, kinds: &'a [MessageKind<'a>], since: Instant) -> Option<Self> {
-        let (tracer, witness) = (replay.tracer()?, replay.monitor()?.downcast_ref()?);
+        let (tracer, replay_monitor) = (replay.tracer()?, replay.monitor()?.downcast_ref()?);
         let key = |flight: &Flight| (flight.sent.micros(), flight.from, flight.to, flight.kind);
         let flights = replay.recorder().flights(since).map(|flight| (key(flight), flight)).collect();
-        Some(Self { tracer, witness, end: micros(replay.now()), chain: Chain::new(tracer, kinds).into(), flights })
+        Some(Self {
+            tracer,
+            replay_monitor,
+            end: micros(replay.now()),
+            chain: Chain::new(tracer, kinds).into(),
+            flights,
+        })
     }
 
     /// Returns every message, in order of departure.
@@ -79,7 +85,7 @@ impl NarrativeArrow {
     }
 }
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     pub(super) fn shape(&self, send: &Event) -> Option<Shape> {
         if let Kind::Send { kind, .. } = send.kind { Some(self.kinds[usize::from(kind)].shape) } else { None }
     }
@@ -98,10 +104,10 @@ impl Case<'_> {
     pub(super) fn request_behind(&self, incident: &Incident) -> Option<NarrativeArrow> {
         // Failure reports and confirmations are piggybacked on other messages, so no request asked for them.
         let was_requested = match &incident.what {
-            What::Counted(tally) => {
+            IncidentKind::Counted(tally) => {
                 tally.subject == NodeId::NOBODY && tally.nodes.len() > usize::from(tally.nodes.contains(&incident.node))
             }
-            What::Confirmed { .. } | What::Hinted => false,
+            IncidentKind::Confirmed { .. } | IncidentKind::Hinted => false,
             _ => true,
         };
         let request = incident.exchange().nth(1).filter(|request| was_requested && request.node == incident.node)?;
@@ -174,6 +180,6 @@ impl Case<'_> {
     }
 
     fn is_own(&self, timed: &Timed) -> bool {
-        matches!(&timed.command, Command::Own(own) if self.world.deeds().iter().any(|deed| deed.name == own.deed))
+        matches!(&timed.command, Command::Custom(custom) if self.world.deeds().iter().any(|deed| deed.name == custom.deed))
     }
 }

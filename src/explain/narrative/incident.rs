@@ -12,11 +12,11 @@ use std::rc::Rc;
 pub(super) struct Incident {
     pub at: f64,
     pub node: NodeId,
-    pub what: What,
+    pub what: IncidentKind,
     /// The other node that the incident is about, if any.
     pub subject: Option<NodeId>,
     pub belief: Option<Belief>,
-    /// The message, timer or command that caused the incident. May be unknown for a [`What::Milestone`] if the run was
+    /// The message, timer or command that caused the incident. May be unknown for a [`IncidentKind::Milestone`] if the run was
     /// not traced.
     pub trigger: Option<Trigger>,
     /// The trigger's event in the trace.
@@ -24,7 +24,7 @@ pub(super) struct Incident {
 }
 
 #[derive(Clone, PartialEq)]
-pub(super) enum What {
+pub(super) enum IncidentKind {
     /// The node's progress changed, as when it received the tracked update or noticed the crash. See [`NodeAnswer`].
     Answer { old: NodeAnswer, new: NodeAnswer },
     /// The first event of its kind since the user's action, such as the first suspicion.
@@ -53,15 +53,15 @@ pub(super) enum What {
 
 impl Incident {
     pub fn answer(&self) -> Option<NodeAnswer> {
-        if let What::Answer { new, .. } = self.what { Some(new) } else { None }
+        if let IncidentKind::Answer { new, .. } = self.what { Some(new) } else { None }
     }
 
     pub fn tally(&self) -> Option<&Count> {
-        if let What::Counted(tally) = &self.what { Some(tally) } else { None }
+        if let IncidentKind::Counted(tally) = &self.what { Some(tally) } else { None }
     }
 
     pub fn accusers(&self) -> &[NodeId] {
-        if let What::Confirmed { accusers, .. } = &self.what { accusers } else { &[] }
+        if let IncidentKind::Confirmed { accusers, .. } = &self.what { accusers } else { &[] }
     }
 
     /// Returns the sender and kind of the message that triggered the incident, if it came from another node.
@@ -74,10 +74,10 @@ impl Incident {
     pub fn role(&self) -> Option<ArrowRole> {
         let (from, _) = self.message()?;
         match &self.what {
-            What::Answer { new: NodeAnswer::Down, .. } => None,
-            What::Answer { .. } | What::Hinted | What::Demoted => Some(ArrowRole::Cause),
-            What::Counted(tally) => tally.nodes.contains(&from).then_some(ArrowRole::Counted),
-            What::Confirmed { .. } | What::ReachedMaster => Some(ArrowRole::Counted),
+            IncidentKind::Answer { new: NodeAnswer::Down, .. } => None,
+            IncidentKind::Answer { .. } | IncidentKind::Hinted | IncidentKind::Demoted => Some(ArrowRole::Cause),
+            IncidentKind::Counted(tally) => tally.nodes.contains(&from).then_some(ArrowRole::Counted),
+            IncidentKind::Confirmed { .. } | IncidentKind::ReachedMaster => Some(ArrowRole::Counted),
             _ => Some(ArrowRole::LeadUp),
         }
     }

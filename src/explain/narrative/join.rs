@@ -1,7 +1,7 @@
 //! The steps after a node is added to a cluster that keeps a list of members.
 
 use super::outline::Draft;
-use super::{ArrowRole, Case, NarrativeArrow, NarrativeStepId as Id};
+use super::{ArrowRole, NarrativeArrow, NarrativeInput, NarrativeStepId as Id};
 use crate::explain::output::{JoinCommit, Newcomer, NodeAnswer, StepId};
 use crate::explain::track::introductions::Introduction;
 use crate::observe::Fate;
@@ -31,15 +31,16 @@ fn committed<'a>(node: NodeId, JoinCommit { claimant, kind, sent, arrives, .. }:
     draft
 }
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     /// Returns the steps in which the first member, and then another, marks the new node alive.
     fn sightings(&self, newcomer: Newcomer) -> [Option<Draft<'_>>; 2] {
         let first = self.milestone(StepId::SeenAlive);
         // A member may probe the new node before it marks it alive.
-        let introduction = self.told().filter(|one| first.is_some_and(|first| first.at < one.at)).find_map(|one| {
-            let is_secondhand = one.message().is_some_and(|(from, _)| from != newcomer.node);
-            (is_secondhand || self.world.ring().is_some()).then(|| Draft::of(Id::Introduced, one))
-        });
+        let introduction =
+            self.deliveries().filter(|one| first.is_some_and(|first| first.at < one.at)).find_map(|one| {
+                let is_secondhand = one.message().is_some_and(|(from, _)| from != newcomer.node);
+                (is_secondhand || self.world.ring().is_some()).then(|| Draft::of(Id::Introduced, one))
+            });
         [first.map(|first| Draft::of(Id::Admitted, first)), introduction]
     }
 

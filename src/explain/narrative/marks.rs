@@ -1,10 +1,10 @@
 //! Decides which arrows, findings and tallies a narrative shows, and until when.
 
-use super::incident::{Incident, What};
+use super::incident::{Incident, IncidentKind};
 use super::outline::Draft;
 use super::{
-    ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId as Id, NarrativeTally,
-    client_of,
+    ArrowRole, Finding, Narrative, NarrativeArrow, NarrativeInput, NarrativeStep, NarrativeStepId as Id,
+    NarrativeTally, client_of,
 };
 use crate::explain::output::{NodeAnswer, QuestionAction as Action, QuestionKind, Trigger};
 use crate::explain::track::gains::Gain;
@@ -17,15 +17,16 @@ use std::cmp::Reverse;
 fn replaces(later: &Incident, cause: &Incident) -> bool {
     match (&later.what, &cause.what) {
         _ if later.node != cause.node || later.at == cause.at && later.trigger == cause.trigger => false,
-        (What::Counted(new), What::Counted(old)) => new.id != old.id,
+        (IncidentKind::Counted(new), IncidentKind::Counted(old)) => new.id != old.id,
         // If a confirmation replaced the earlier cause, it would look like the message that first informed the node.
-        (What::Confirmed { .. } | What::Hinted, _) | (_, What::Demoted | What::ReachedMaster) => false,
+        (IncidentKind::Confirmed { .. } | IncidentKind::Hinted, _)
+        | (_, IncidentKind::Demoted | IncidentKind::ReachedMaster) => false,
         // Keep showing who informed a node after it crashes, and after it comes back with the same answer.
-        (What::Answer { new: NodeAnswer::Down, .. }, _) => false,
-        (What::Answer { old: NodeAnswer::Down, new }, _) => Some(*new) != cause.answer(),
-        (What::Answer { .. }, What::Counted(_)) => later.subject.is_some() || later.message().is_some(),
-        (What::Answer { .. }, _) | (What::Milestone(_), What::Confirmed { .. }) => true,
-        (What::Counted(_), _) => later.role() == Some(ArrowRole::Counted),
+        (IncidentKind::Answer { new: NodeAnswer::Down, .. }, _) => false,
+        (IncidentKind::Answer { old: NodeAnswer::Down, new }, _) => Some(*new) != cause.answer(),
+        (IncidentKind::Answer { .. }, IncidentKind::Counted(_)) => later.subject.is_some() || later.message().is_some(),
+        (IncidentKind::Answer { .. }, _) | (IncidentKind::Milestone(_), IncidentKind::Confirmed { .. }) => true,
+        (IncidentKind::Counted(_), _) => later.role() == Some(ArrowRole::Counted),
         _ => false,
     }
 }
@@ -35,9 +36,9 @@ fn replaces(later: &Incident, cause: &Incident) -> bool {
 fn answer_of(incident: &Incident) -> NodeAnswer {
     match &incident.what {
         // A replica is tracked only while it refuses clients, so a change to `Unasked` means that it has recovered.
-        What::Answer { new, .. } if *new != NodeAnswer::Unasked => *new,
-        What::Counted(tally) if tally.subject != NodeId::NOBODY => NodeAnswer::Doubt,
-        What::Confirmed { .. } | What::Hinted | What::Demoted => NodeAnswer::Doubt,
+        IncidentKind::Answer { new, .. } if *new != NodeAnswer::Unasked => *new,
+        IncidentKind::Counted(tally) if tally.subject != NodeId::NOBODY => NodeAnswer::Doubt,
+        IncidentKind::Confirmed { .. } | IncidentKind::Hinted | IncidentKind::Demoted => NodeAnswer::Doubt,
         _ => NodeAnswer::Yes,
     }
 }
@@ -56,7 +57,7 @@ pub(super) fn add_gains(arrows: &mut Vec<NarrativeArrow>, gains: &[Gain], end: f
     arrows.sort_by_key(|arrow| arrow.arrives as u64);
 }
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     pub(super) fn add_marks(&self, drafts: &[Draft<'_>], narrative: &mut Narrative) {
         let step_of = |incident: &Incident| {
             let has_it = |draft: &&Draft<'_>| draft.incidents.iter().any(|own| std::ptr::eq(*own, incident));
@@ -90,7 +91,8 @@ impl Case<'_> {
                 let is_stale = role == ArrowRole::Counted && is_read && !self.says_yes(arrow.from, arrow.sent);
                 let answer = (role != ArrowRole::LeadUp && !is_stale).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
-                let subject = if incident.what == What::Refuted { Some(incident.node) } else { incident.subject };
+                let subject =
+                    if incident.what == IncidentKind::Refuted { Some(incident.node) } else { incident.subject };
                 let (belief, step) = (incident.belief, step.map(|step| step.id));
                 let accusers = incident.accusers().to_vec();
                 let is_first = first.is_some_and(|first| (first.node, first.at) == (incident.node, incident.at));
@@ -190,7 +192,7 @@ impl Case<'_> {
     fn end_of_step(&self, narrative: &Narrative, at: f64) -> Option<f64> {
         if let Some(length) = narrative.round {
             let round = |at: f64| ((at - self.record.start) as u64).div_ceil((length as u64).max(1));
-            return self.told().map(|next| next.at).find(|next| round(*next) > round(at));
+            return self.deliveries().map(|next| next.at).find(|next| round(*next) > round(at));
         }
         let mut steps = narrative.steps.iter().skip(1).skip_while(|step| step.at < at);
         let (own, next) = (steps.next()?, steps.next()?);
@@ -201,8 +203,8 @@ impl Case<'_> {
         // Without a suspicion timer, each node declares the peer dead after a failed attempt of its own.
         let is_own_verdict = incident.is_own_finding() && incident.belief == Some(Belief::Dead);
         match incident.what {
-            What::Answer { .. } if is_own_verdict && self.timers.is_empty() => self.failed_attempts(incident),
-            What::Answer { .. } => Vec::from_iter(self.request_behind(incident)),
+            IncidentKind::Answer { .. } if is_own_verdict && self.timers.is_empty() => self.failed_attempts(incident),
+            IncidentKind::Answer { .. } => Vec::from_iter(self.request_behind(incident)),
             _ => Vec::new(),
         }
     }

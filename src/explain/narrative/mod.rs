@@ -1,7 +1,7 @@
 //! Explains how the cluster reacted to an action, as a few steps with their messages, timers and tallies.
 //!
 //! The [`AnswerRecord`] shows when each node made progress, such as receiving an update. In a small cluster, a traced
-//! replay with a [`witness`] adds the causes. Each such event at one node is an [`incident`]. The [`outline`] picks the
+//! replay with a [`replay_monitor`] adds the causes. Each such event at one node is an [`incident`]. The [`outline`] picks the
 //! steps from the incidents, and [`marks`] decides what is shown for how long.
 
 mod claims;
@@ -13,18 +13,18 @@ mod marks;
 mod outline;
 mod recovery;
 mod replay;
+mod replay_monitor;
 mod replayer;
 mod report;
 mod requests;
 mod timers;
-mod witness;
 
 pub(crate) use replay::PausedReplay;
+pub(crate) use replay_monitor::Replay;
 pub(crate) use replayer::Replayer;
 pub use report::{
     ArrowRole, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally, NarrativeTimer,
 };
-pub(crate) use witness::Replay;
 
 use super::output::{ActionQuestion, AnswerRecord, QuestionKind, QuestionState, StoreClient};
 use super::timeline::Timeline;
@@ -33,7 +33,7 @@ use crate::sim::query::World;
 use crate::time::{instant, micros};
 use evidence::Evidence;
 use incident::Incident;
-use witness::Witness;
+use replay_monitor::ReplayMonitor;
 
 /// The largest cluster in which a narrative shows arrows. A larger one has no room for an arrow to each node.
 const MAX_MARKED_NODES: u32 = 60;
@@ -42,7 +42,7 @@ const MAX_MARKED_NODES: u32 = 60;
 const TRAIL_MICROS: f64 = 5e6;
 
 /// The input from which the narrative of one action is built.
-struct Case<'a> {
+struct NarrativeInput<'a> {
     world: &'a dyn World,
     question: &'a ActionQuestion,
     record: &'a AnswerRecord,
@@ -59,7 +59,7 @@ struct Case<'a> {
     evidence: Option<Evidence<'a>>,
 }
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     /// Returns the events between `start` and `end`, which are the candidates for the narrative's steps.
     fn window(&self) -> impl DoubleEndedIterator<Item = &Incident> + Clone {
         self.incidents.iter().filter(|incident| (self.start..=self.end).contains(&incident.at))
@@ -101,12 +101,14 @@ impl Replayer<'_> {
             replay.advance(u64::MAX);
             replay.world
         });
-        let witness = replay.as_ref().and_then(|replay| replay.monitor()?.downcast_ref::<Witness>());
-        let incidents = if has_causes(question) { witness::collect(question, record, witness) } else { Vec::new() };
-        let timers = witness.map_or(&[][..], |witness| &witness.timers);
+        let replay_monitor = replay.as_ref().and_then(|replay| replay.monitor()?.downcast_ref::<ReplayMonitor>());
+        let incidents =
+            if has_causes(question) { replay_monitor::collect(question, record, replay_monitor) } else { Vec::new() };
+        let timers = replay_monitor.map_or(&[][..], |replay_monitor| &replay_monitor.timers);
         let evidence = replay.as_deref().and_then(|replay| Evidence::new(replay, kinds, instant(start)));
         let introductions = shown.introductions.all.iter().filter_map(join::arrow_of).collect();
-        let case = Case { world, question, record, kinds, start, end, incidents, timers, introductions, evidence };
+        let case =
+            NarrativeInput { world, question, record, kinds, start, end, incidents, timers, introductions, evidence };
         let mut narrative = Narrative {
             round: record.round.filter(|_| question.kind == QuestionKind::Update),
             messages: shown.record.messages,
@@ -127,7 +129,8 @@ impl Replayer<'_> {
             }
             self.add_claims(&mut narrative.arrows);
             narrative.introductions.clone_from(&case.introductions);
-            narrative.heartbeats = witness.map(|witness| witness.heartbeats.clone()).unwrap_or_default();
+            narrative.heartbeats =
+                replay_monitor.map(|replay_monitor| replay_monitor.heartbeats.clone()).unwrap_or_default();
         }
         Some(narrative)
     }

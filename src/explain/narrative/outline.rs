@@ -1,8 +1,8 @@
 //! Picks a narrative's steps from the recorded events.
 
-use super::incident::{Incident, What};
-use super::witness::VOTES;
-use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
+use super::incident::{Incident, IncidentKind};
+use super::replay_monitor::VOTES;
+use super::{NarrativeArrow, NarrativeInput, NarrativeStep, NarrativeStepId as Id};
 use crate::explain::check::failover;
 use crate::explain::output::{
     ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger,
@@ -111,7 +111,7 @@ fn order_departures(drafts: &mut [Draft<'_>]) {
     }
 }
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     /// Returns every possible step, in order of time.
     pub(super) fn drafts(&self) -> Vec<Draft<'_>> {
         use QuestionKind::{Average, Back, Dead, Leader, Left, Members, Replicas, Service, Split, Update};
@@ -151,7 +151,7 @@ impl Case<'_> {
 
     /// Returns the first event of kind `id`, such as a suspicion, for each of the first few affected nodes.
     pub(super) fn milestones(&self, id: StepId) -> impl Iterator<Item = &Incident> {
-        self.window().filter(move |incident| incident.what == What::Milestone(id)).take(MAX_SUBJECT_STEPS)
+        self.window().filter(move |incident| incident.what == IncidentKind::Milestone(id)).take(MAX_SUBJECT_STEPS)
     }
 
     fn changes_to(&self, answer: NodeAnswer) -> impl Iterator<Item = &Incident> {
@@ -159,19 +159,19 @@ impl Case<'_> {
     }
 
     /// Returns the events in which a message gave a node the tracked update or belief.
-    pub(super) fn told(&self) -> impl Iterator<Item = &Incident> {
+    pub(super) fn deliveries(&self) -> impl Iterator<Item = &Incident> {
         self.changes_to(NodeAnswer::Yes).filter(|incident| incident.message().is_some())
     }
 
     /// Returns the first event in which a message gave a node the tracked update or belief. Replies to Raft servers are
     /// skipped: a vote or an ack lets a leader apply a write, but does not carry it.
-    pub(super) fn first_told(&self) -> Option<&Incident> {
+    pub(super) fn first_informed(&self) -> Option<&Incident> {
         let is_reply = |(_, kind): (NodeId, u8)| self.kinds[usize::from(kind)].shape == Shape::Reply;
-        self.told().find(|one| self.world.leadership(one.node).is_none() || !one.message().is_some_and(is_reply))
+        self.deliveries().find(|one| self.world.leadership(one.node).is_none() || !one.message().is_some_and(is_reply))
     }
 
     fn first_delivery(&self) -> Option<Draft<'_>> {
-        let mut draft = Draft::of(Id::FirstTold, self.first_told()?);
+        let mut draft = Draft::of(Id::FirstTold, self.first_informed()?);
         draft.step.request = self.pull_behind(draft.incidents[0]);
         // A follower forwards a registration without storing it, so the client's own message informs nobody.
         if self.world.mechanisms().services.is_some() {
@@ -180,7 +180,7 @@ impl Case<'_> {
             draft.lead_ups.retain(|arrow| Some(arrow.kind) == draft.step.kind);
         }
         let (at, from) = (draft.step.at, draft.step.from);
-        let commit = What::Answer { old: NodeAnswer::Doubt, new: NodeAnswer::Yes };
+        let commit = IncidentKind::Answer { old: NodeAnswer::Doubt, new: NodeAnswer::Yes };
         if self.window().any(|one| (one.at, one.node) == (at, from) && one.what == commit) {
             draft.step.peer = from;
         }
@@ -220,7 +220,7 @@ impl Case<'_> {
     pub(super) fn dropout(&self) -> Option<NodeId> {
         let end = self.question.end.filter(|end| *end > self.start)?;
         let has_stopped = |one: &&Incident| {
-            matches!(one.what, What::Answer { old: NodeAnswer::No | NodeAnswer::Doubt, new: NodeAnswer::Down })
+            matches!(one.what, IncidentKind::Answer { old: NodeAnswer::No | NodeAnswer::Doubt, new: NodeAnswer::Down })
         };
         Some(self.window().filter(has_stopped).find(|one| one.at == end)?.node)
     }
@@ -283,7 +283,7 @@ impl Case<'_> {
         let is_timeout = |step: &&NarrativeStep| matches!(step.id, Id::Silence | Id::Phi);
         let first = drafts.iter().map(|draft| &draft.step).find(is_timeout)?;
         let is_detection = matches!(self.question.kind, QuestionKind::Dead | QuestionKind::Split);
-        if !is_detection || first.belief != Some(Belief::Dead) || self.told().next().is_some() {
+        if !is_detection || first.belief != Some(Belief::Dead) || self.deliveries().next().is_some() {
             return None;
         }
         let mut verdicts = self.changes_to(NodeAnswer::Yes).filter(|one| one.at > first.at && one.node != first.node);
@@ -333,7 +333,7 @@ impl Case<'_> {
             Draft::merged(Id::Confirmed, own.filter(|one| !one.accusers().is_empty() && one.at <= verdict.at))?;
         let accusers: BTreeSet<_> = draft.incidents.iter().flat_map(|one| one.accusers()).copied().collect();
         draft.step.nodes = Vec::from_iter(accusers);
-        if let What::Confirmed { timeout, .. } = draft.incidents.last()?.what {
+        if let IncidentKind::Confirmed { timeout, .. } = draft.incidents.last()?.what {
             draft.step.timeout = Some(timeout);
         }
         Some(draft)
@@ -350,13 +350,13 @@ impl Case<'_> {
         let peak = earlier.take_while(|count| count.doubt >= peak.doubt && count.at > first.at).last()?;
         let mut draft = Draft::at(Id::SuspicionSpread, peak.at, first.node);
         (draft.step.peer, draft.step.count, draft.step.needed) = (first.subject?, peak.doubt, peak.total);
-        let told = self.changes_to(NodeAnswer::Doubt).filter(|one| one.at <= peak.at && one.message().is_some());
-        draft.incidents.extend(told);
+        let deliveries = self.changes_to(NodeAnswer::Doubt).filter(|one| one.at <= peak.at && one.message().is_some());
+        draft.incidents.extend(deliveries);
         let is_gossiped = !draft.incidents.is_empty() || self.record.initial.is_empty();
         (is_gossiped && self.world.mechanisms().detector == Some(Detector::Suspicion)).then_some(draft)
     }
 
-    fn victory(&self, id: StepId) -> Option<Draft<'_>> {
+    fn election_win(&self, id: StepId) -> Option<Draft<'_>> {
         let winner = self.milestone(id)?;
         Some(Draft::of(Id::Elected, winner).counting(self.growth(winner, &|tally| tally.id == VOTES)))
     }
@@ -364,23 +364,24 @@ impl Case<'_> {
     /// Returns the step at which a master or leader steps down because of its own timeout or a lost connection.
     fn resignation(&self, has_resigned: &dyn Fn(&Incident) -> bool) -> Option<Draft<'_>> {
         let mut own = self.window().filter(|incident| incident.is_own_finding() && has_resigned(incident));
-        let first = own.find(|incident| matches!(incident.what, What::Answer { old: NodeAnswer::Yes, .. }))?;
+        let first = own.find(|incident| matches!(incident.what, IncidentKind::Answer { old: NodeAnswer::Yes, .. }))?;
         Some(Draft::of(Id::SteppedDown, first))
     }
 
     fn failover(&self) -> Vec<Option<Draft<'_>>> {
         let is_fault = !matches!(self.question.action, QuestionAction::Heal | QuestionAction::Resume);
-        let victory = self.victory(StepId::TookOver);
+        let election_win = self.election_win(StepId::TookOver);
         // With several dead nodes, the steps follow the master that is replaced, or else the first master to be
         // accused.
-        let replaced = victory.as_ref().map(|won| won.step.peer);
+        let replaced = election_win.as_ref().map(|won| won.step.peer);
         let is_master = |node: &NodeId| Some(*node) == replaced || predicates::is_master(self.world, *node);
         let missed = [StepId::DeclaredDead, StepId::Suspected].into_iter().flat_map(|id| self.milestones(id));
         let masters = replaced.into_iter().chain(missed.filter_map(|one| one.subject).filter(is_master));
         let subjects = &self.question.subjects;
         let master = masters.min_by_key(|peer| !subjects.contains(peer)).filter(|_| !subjects.is_empty());
         let [suspicion, verdict] = [StepId::Suspected, StepId::DeclaredDead].map(|id| {
-            self.window().find(|one| one.what == What::Milestone(id) && (master.is_none() || one.subject == master))
+            self.window()
+                .find(|one| one.what == IncidentKind::Milestone(id) && (master.is_none() || one.subject == master))
         });
         let broadcast =
             verdict.filter(|one| self.evidence.is_some() && one.subject.iter().any(is_master)).and_then(|verdict| {
@@ -392,7 +393,7 @@ impl Case<'_> {
             suspicion.filter(|_| is_fault).map(|first| self.accusation(first)),
             verdict.map(|first| self.accusation(first)),
             broadcast,
-            victory,
+            election_win,
             self.resignation(&|incident| self.lacks_majority(incident.node)),
         ]
     }
@@ -403,14 +404,14 @@ impl Case<'_> {
     }
 
     fn election(&self) -> Vec<Option<Draft<'_>>> {
-        let gives_up = What::Answer { old: NodeAnswer::No, new: NodeAnswer::Doubt };
+        let gives_up = IncidentKind::Answer { old: NodeAnswer::No, new: NodeAnswer::Doubt };
         let timeout = self.window().find(|incident| incident.what == gives_up && incident.is_own_finding());
-        let refusals = self.window().filter(|incident| incident.what == What::VoteRefused);
+        let refusals = self.window().filter(|incident| incident.what == IncidentKind::VoteRefused);
         vec![
             self.resignation(&|incident| self.lacks_majority(incident.node)),
             timeout.map(|first| Draft::of(Id::ElectionTimeout, first)),
             Draft::merged(Id::VoteRefused, refusals),
-            self.victory(StepId::Elected),
+            self.election_win(StepId::Elected),
         ]
     }
 }

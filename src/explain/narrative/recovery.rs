@@ -1,18 +1,18 @@
 //! The steps after a heal or a restart: how nodes get back in touch.
 
-use super::incident::{Incident, What};
+use super::incident::{Incident, IncidentKind};
 use super::outline::Draft;
-use super::{Case, NarrativeArrow, NarrativeStepId as Id};
+use super::{NarrativeArrow, NarrativeInput, NarrativeStepId as Id};
 use crate::explain::output::{NodeAnswer, QuestionAction, QuestionKind, StepId};
 use crate::protocol::{Belief, NodeId, Shape};
 use crate::report::Detector;
 use crate::time::micros;
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     /// Returns the step for the renewed contact that led to the earliest of `drafts`. Most other contacts change
     /// nothing.
     pub(super) fn contact(&self, drafts: &[Draft<'_>]) -> Option<Draft<'_>> {
-        let contacts = &self.evidence.as_ref()?.witness.contacts;
+        let contacts = &self.evidence.as_ref()?.replay_monitor.contacts;
         let effects = drafts.iter().flat_map(|draft| draft.incidents.iter().map(|effect| (draft.step.id, effect)));
         let (step, effect) =
             effects.filter(|(_, one)| one.message().is_some()).min_by(|a, b| a.1.at.total_cmp(&b.1.at))?;
@@ -63,7 +63,8 @@ impl Case<'_> {
     }
 
     pub(super) fn reunion(&self) -> Vec<Option<Draft<'_>>> {
-        let refutation = self.window().find(|incident| incident.what == What::Refuted && self.concerns(incident.node));
+        let refutation =
+            self.window().find(|incident| incident.what == IncidentKind::Refuted && self.concerns(incident.node));
         let mut drafts = vec![refutation.map(|first| Draft::of(Id::Refuted, first))];
         drafts.extend(self.milestones(StepId::SeenAlive).map(|first| Some(self.sighting(first))));
         drafts
@@ -101,13 +102,14 @@ impl Case<'_> {
     }
 
     pub(super) fn demotion(&self) -> Vec<Draft<'_>> {
-        let demotion = self.window().find(|incident| incident.what == What::Demoted && self.concerns(incident.node));
+        let demotion =
+            self.window().find(|incident| incident.what == IncidentKind::Demoted && self.concerns(incident.node));
         let Some(demotion) = demotion else { return Vec::new() };
         let own = self.window().filter(|incident| incident.node == demotion.node);
         let serves = own.clone().find(|one| one.answer() == Some(NodeAnswer::Unasked) && one.at > demotion.at);
         let rejoin = serves.filter(|_| self.question.action == QuestionAction::Heal).map(|serves| {
             let mut draft = Draft::of(Id::Rejoined, serves);
-            let masters = own.filter(|one| one.what == What::ReachedMaster && one.at <= serves.at);
+            let masters = own.filter(|one| one.what == IncidentKind::ReachedMaster && one.at <= serves.at);
             draft.step.nodes.extend(masters.clone().filter_map(|one| one.subject));
             draft.incidents.extend(masters);
             draft
@@ -117,18 +119,18 @@ impl Case<'_> {
 
     /// Returns the step at which a server that was waiting to pass on an update hears of a leader.
     pub(super) fn new_leader(&self) -> Option<Draft<'_>> {
-        let first = self.first_told()?;
+        let first = self.first_informed()?;
         let mut own = self.window().filter(|one| first.message().is_some_and(|(from, _)| from == one.node));
-        own.rfind(|one| one.what == What::Followed && one.at < first.at).map(|one| Draft::of(Id::Followed, one))
+        own.rfind(|one| one.what == IncidentKind::Followed && one.at < first.at).map(|one| Draft::of(Id::Followed, one))
     }
 
     /// Returns a step if only anti-entropy brings an update after a heal, although the nodes also gossip.
     pub(super) fn late_repair(&self) -> Option<Draft<'_>> {
-        let mut kinds = self.told().filter_map(Incident::message).map(|(_, kind)| &self.kinds[usize::from(kind)]);
+        let mut kinds = self.deliveries().filter_map(Incident::message).map(|(_, kind)| &self.kinds[usize::from(kind)]);
         let is_late = self.question.action == QuestionAction::Heal
             && self.record.round.is_some()
             && self.world.mechanisms().detector == Some(Detector::Suspicion)
             && kinds.all(|kind| kind.shape == Shape::Repair);
-        Draft::merged(Id::Repaired, self.told()).filter(|_| is_late && self.question.end.is_some())
+        Draft::merged(Id::Repaired, self.deliveries()).filter(|_| is_late && self.question.end.is_some())
     }
 }

@@ -1,7 +1,7 @@
 //! The traced replay behind a narrative. It can run in slices, because a Python handler may take milliseconds.
 
 use super::Replayer;
-use super::witness::{Replay, Witness};
+use super::replay_monitor::{Replay, ReplayMonitor};
 use crate::explain::output::{ActionQuestion, AnswerRecord, QuestionKind};
 use crate::observe::tracer::{Filter, Topic};
 use crate::time::{Instant, instant};
@@ -16,7 +16,7 @@ const LEAD_MICROS: f64 = 2e6;
 /// The trace goes back at most this far for a pending request. Tracing an older one could exhaust the event budget.
 const MAX_REQUEST_AGE_MICROS: f64 = 60e6;
 
-/// Identifies the question that a [`Witness`] was set up for. A paused replay can continue only if this is unchanged.
+/// Identifies the question that a [`ReplayMonitor`] was set up for. A paused replay can continue only if this is unchanged.
 #[derive(PartialEq)]
 struct Key {
     id: i32,
@@ -27,12 +27,12 @@ struct Key {
     commands: usize,
 }
 
-/// A copy of the run that is traced, and watched by a [`Witness`], from shortly before an action.
+/// A copy of the run that is traced, and watched by a [`ReplayMonitor`], from shortly before an action.
 pub(super) struct TracedReplay {
     pub world: Box<dyn Replay>,
     key: Key,
-    /// The witness, held here until the replay reaches the start of the trace.
-    witness: Option<Witness>,
+    /// The monitor, held here until the replay reaches the start of the trace.
+    replay_monitor: Option<ReplayMonitor>,
     from: Instant,
     end: Instant,
     events_left: u64,
@@ -53,15 +53,16 @@ impl TracedReplay {
     pub fn advance(&mut self, max_events: u64) -> u64 {
         let from = self.from;
         let mut lead = 0;
-        if self.witness.is_some() && from > Instant::ZERO {
+        if self.replay_monitor.is_some() && from > Instant::ZERO {
             lead = self.world.advance(from, max_events);
             if lead >= max_events {
                 return lead;
             }
         }
-        if let Some(witness) = self.witness.take() {
+        if let Some(replay_monitor) = self.replay_monitor.take() {
             let capacity = 4 * MAX_TRACED_EVENTS as usize;
-            self.world.start_witnessing(Filter { topic: Topic::Everything, nodes: Vec::new(), capacity }, witness);
+            self.world
+                .start_monitoring(Filter { topic: Topic::Everything, nodes: Vec::new(), capacity }, replay_monitor);
         }
         let traced = self.world.advance(self.end, self.events_left.min(max_events - lead));
         self.events_left = self.events_left.saturating_sub(traced);
@@ -84,7 +85,7 @@ impl Replayer<'_> {
         if !super::has_causes(question) || self.present.settings().nodes > max_nodes {
             return None;
         }
-        let (changes, steps, commands) = (record.changes.len(), question.steps.len(), self.present.acted());
+        let (changes, steps, commands) = (record.changes.len(), question.steps.len(), self.present.executed());
         let (key, end) = (Key { id: question.id, kind: question.kind, start, changes, steps, commands }, instant(end));
         // A request that was already pending at the action can be identified only if the trace includes its start.
         let requested = super::client_of(question).map_or(start, |client| client.at);
@@ -98,7 +99,7 @@ impl Replayer<'_> {
                 world: (self.checkpoint)(from),
                 from,
                 key,
-                witness: Some(Witness::new(question, record, start)),
+                replay_monitor: Some(ReplayMonitor::new(question, record, start)),
                 end,
                 events_left: MAX_TRACED_EVENTS,
             },

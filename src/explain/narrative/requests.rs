@@ -1,8 +1,8 @@
 //! The narrative steps for a store: a client's request, and the ways in which a replica catches up.
 
-use super::incident::{Incident, What};
+use super::incident::{Incident, IncidentKind};
 use super::outline::Draft;
-use super::{Case, NarrativeStepId as Id, client_of};
+use super::{NarrativeInput, NarrativeStepId as Id, client_of};
 use crate::explain::output::{ClientVerdict, QuestionAction, StoreClient};
 use crate::protocol::{NodeId, Shape};
 use crate::report::Count;
@@ -13,18 +13,21 @@ use std::collections::BTreeSet;
 const ACKS: &str = "acks";
 const REPLIES: &str = "replies";
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     pub(super) fn replication(&self) -> Vec<Option<Draft<'_>>> {
         let mut drafts = client_of(self.question).map(|client| self.request(client)).unwrap_or_default();
         drafts.extend([self.hinting(), self.owner_sighting()]);
         for id in [Id::Resent, Id::HandedOff, Id::ReadRepaired, Id::Repaired] {
-            drafts.push(Draft::merged(id, self.told().filter(|incident| self.remedy(incident) == Some(id))));
+            drafts.push(Draft::merged(
+                id,
+                self.deliveries().filter(|incident| self.repair_mechanism(incident) == Some(id)),
+            ));
         }
         drafts
     }
 
     fn hints(&self) -> impl Iterator<Item = &Incident> {
-        self.window().filter(|incident| incident.what == What::Hinted)
+        self.window().filter(|incident| incident.what == IncidentKind::Hinted)
     }
 
     fn hinting(&self) -> Option<Draft<'_>> {
@@ -37,9 +40,9 @@ impl Case<'_> {
 
     /// Returns the step at which the first node to hand off a hint finds that its owner is back.
     fn owner_sighting(&self) -> Option<Draft<'_>> {
-        let handoff = self.told().find(|incident| self.remedy(incident) == Some(Id::HandedOff))?;
+        let handoff = self.deliveries().find(|incident| self.repair_mechanism(incident) == Some(Id::HandedOff))?;
         let pair = (handoff.message()?.0, Some(handoff.node));
-        let mut sightings = self.window().filter(|one| one.what == What::ReachedOwner && one.at < handoff.at);
+        let mut sightings = self.window().filter(|one| one.what == IncidentKind::ReachedOwner && one.at < handoff.at);
         sightings.rfind(|one| (one.node, one.subject) == pair).map(|last| self.sighting(last))
     }
 
@@ -48,13 +51,14 @@ impl Case<'_> {
     }
 
     /// Returns the repair mechanism that brought a write to a replica, or `None` for normal replication.
-    fn remedy(&self, incident: &Incident) -> Option<Id> {
+    fn repair_mechanism(&self, incident: &Incident) -> Option<Id> {
         let ((from, kind), send) = (incident.message()?, incident.exchange().next());
         let is_hint = |hint: &Incident| {
             (hint.node, hint.subject) == (from, Some(incident.node))
                 && send.is_some_and(|send| hint.at < micros(send.at))
         };
-        let had_hint = self.evidence.iter().any(|one| one.witness.earlier_hints.contains(&(from, incident.node)));
+        let had_hint =
+            self.evidence.iter().any(|one| one.replay_monitor.earlier_hints.contains(&(from, incident.node)));
         let is_repair = self.kinds[usize::from(kind)].shape == Shape::Repair
             || incident.lineage().any(|event| self.shape(event) == Some(Shape::Repair));
         let was_stored = self.record.counts.iter().any(|count| count.yes > 0 && count.at <= self.start);

@@ -1,8 +1,8 @@
 //! Decides which timers a narrative shows, and until when.
 
 use super::outline::Draft;
-use super::witness::Witness;
-use super::{Case, NarrativeArrow, NarrativeStepId as Id, NarrativeTimer, client_of};
+use super::replay_monitor::ReplayMonitor;
+use super::{NarrativeArrow, NarrativeInput, NarrativeStepId as Id, NarrativeTimer, client_of};
 use crate::explain::output::{ClientVerdict, QuestionKind, Trigger};
 use crate::explain::timers::RunningTimer;
 use crate::observe::event::Kind;
@@ -52,7 +52,7 @@ pub(super) fn heartbeat_behind(
 }
 
 /// Returns the periodic timers that the steps' messages had to wait for, one at a time.
-fn periodic_waits(witness: &Witness, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
+fn periodic_waits(replay_monitor: &ReplayMonitor, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
     let mut timers = Vec::new();
     for (previous, draft) in drafts.iter().zip(&drafts[1..]).filter(|(_, draft)| draft.step.from != NodeId::NOBODY) {
         let min_wait = match draft.step.id {
@@ -63,7 +63,7 @@ fn periodic_waits(witness: &Witness, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer
         for incident in &draft.incidents {
             if let Some(origin) = incident.origin()
                 && let Kind::Timer { name, .. } = &origin.kind
-                && let since = witness.previous_firing(origin).map_or(since, |at| at.max(since))
+                && let since = replay_monitor.previous_firing(origin).map_or(since, |at| at.max(since))
                 && let wait = Duration::from_micros((micros(origin.at) - since) as u64)
                 && wait >= min_wait
             {
@@ -82,12 +82,12 @@ fn periodic_waits(witness: &Witness, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer
     timers
 }
 
-impl Case<'_> {
+impl NarrativeInput<'_> {
     pub(super) fn awaited_timers(&self, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
         if self.timers.is_empty() {
             // One timer drives both heartbeats and elections, so its name would mislead.
             let evidence = self.evidence.as_ref().filter(|_| self.question.kind != QuestionKind::Leader);
-            return evidence.map(|evidence| periodic_waits(evidence.witness, drafts)).unwrap_or_default();
+            return evidence.map(|evidence| periodic_waits(evidence.replay_monitor, drafts)).unwrap_or_default();
         }
         let mut timers = self.timers.to_vec();
         if self.question.kind == QuestionKind::Replicas {

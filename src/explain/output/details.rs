@@ -1,4 +1,4 @@
-//! The parts of a report that only some actions or topics have.
+//! The parts of a report that only some actions or goals have.
 
 #[cfg(doc)]
 use super::NodeAnswer;

@@ -1,14 +1,14 @@
 //! Describes the command that has just run.
 
-use super::{NodeRole, NodeSet, RefusalCause, Scene, StoryAction, StoryCount, StoryResult, count, refusal};
-use crate::explain::action::raised::{Raised, is_about_network, is_update};
+use super::{NodeRole, NodeSet, RefusalCause, StoryAction, StoryContext, StoryCount, StoryResult, count, refusal};
+use crate::explain::action::spec::{QuestionSpec, is_about_network, is_update};
 use crate::explain::check::merge::merge_rule;
-use crate::explain::model::topic::Topic;
+use crate::explain::model::goal::Goal;
 use crate::explain::output::{QuestionAction, QuestionOutcome, StoreWrite};
 use crate::explain::track::question::Question;
 use crate::protocol::{Needs, NodeId};
 use crate::report::Reason;
-use crate::sim::command::{Command, Own, Selection};
+use crate::sim::command::{Command, Custom, Selection};
 use crate::sim::inspect::monitor::Activity;
 use crate::sim::query::World;
 use crate::sim::query::predicates::is_master;
@@ -29,7 +29,7 @@ pub(super) struct Before {
 
 impl Before {
     pub fn of(world: &dyn World) -> Self {
-        let command = &world.commands()[world.acted()].command;
+        let command = &world.commands()[world.executed()].command;
         let refusal = refusal::cause(world, command);
         let mut before = Self { requests: world.request_count(), refusal, ..Self::default() };
         match command {
@@ -60,7 +60,7 @@ fn role(world: &dyn World, node: NodeId) -> Option<NodeRole> {
 }
 
 /// The command that has just run.
-pub(super) struct Acted<'a> {
+pub(super) struct ExecutedCommand<'a> {
     pub command: &'a Command,
     /// The indices of the requests that the command sent to a store.
     pub requests: Range<usize>,
@@ -76,50 +76,50 @@ pub(super) struct Acted<'a> {
     count: Option<StoryCount>,
 }
 
-impl<'a> Acted<'a> {
-    pub fn new(scene: &Scene<'a>, before: &Before, activity: &Activity<'_>) -> Self {
-        let world = scene.world;
-        let index = world.acted() - 1;
-        let question = scene.displayed.first().filter(|(id, _)| *id == index as i32).map(|(_, question)| question);
+impl<'a> ExecutedCommand<'a> {
+    pub fn new(context: &StoryContext<'a>, before: &Before, activity: &Activity<'_>) -> Self {
+        let world = context.world;
+        let index = world.executed() - 1;
+        let question = context.displayed.first().filter(|(id, _)| *id == index as i32).map(|(_, question)| question);
         let requests = before.requests..world.request_count();
         // A refusal counts only if the command went to a single node. Of several nodes, some may have obeyed.
         let is_refused = |question: &&Question| {
-            question.raised.subjects.len() == 1 && requests.is_empty() && refusal::is_in(world, index, activity)
+            question.spec.subjects.len() == 1 && requests.is_empty() && refusal::is_in(world, index, activity)
         };
         let question = question.filter(|question| !is_refused(question)).map(Question::for_story);
         let own = question.filter(|_| requests.is_empty());
-        let nodes = match own.map(|question| &question.raised) {
+        let nodes = match own.map(|question| &question.spec) {
             // In a series of kills or restarts, take only the last command's nodes, because `subjects` includes the
             // earlier ones.
-            Some(raised) => raised.series.commands.last().map_or(&raised.subjects, |last| &last.nodes).clone(),
+            Some(spec) => spec.series.commands.last().map_or(&spec.subjects, |last| &last.nodes).clone(),
             None => requests.clone().map(|index| world.request(index).node).collect(),
         };
         let command = &world.commands()[index].command;
         let mut executors = activity.executors.to_vec();
         executors.sort_unstable();
         executors.dedup();
-        let count = own.map(|question| count::of(scene, question));
+        let count = own.map(|question| count::of(context, question));
         Self { command, requests, nodes, executors, question, count }
     }
 
     /// Returns the question that the command raised, unless the command is a client request.
-    pub fn raised(&self) -> Option<&'a Raised> {
-        self.question.filter(|_| self.requests.is_empty()).map(|question| &question.raised)
+    pub fn spec(&self) -> Option<&'a QuestionSpec> {
+        self.question.filter(|_| self.requests.is_empty()).map(|question| &question.spec)
     }
 
     /// Returns whether the command is tracked together with the preceding kills or restarts.
     pub fn is_series(&self) -> bool {
-        self.raised().is_some_and(|raised| !raised.series.commands.is_empty())
+        self.spec().is_some_and(|spec| !spec.series.commands.is_empty())
     }
 
     /// Returns whether tracking the cluster's reaction to the command can produce a result that is worth reporting.
     pub fn has_result(&self) -> bool {
-        let Some((raised, count)) = self.raised().zip(self.count.as_ref()) else { return false };
+        let Some((spec, count)) = self.spec().zip(self.count.as_ref()) else { return false };
         let held_already = count.outcome == Some(QuestionOutcome::Unaffected);
         // During a rolling restart, the count gives no reason yet.
-        let is_unwritten = count.reason == Some(Reason::NoUpdate) || raised.topic == Topic::Updates(Vec::new());
+        let is_unwritten = count.reason == Some(Reason::NoUpdate) || spec.goal == Goal::Updates(Vec::new());
         // After a cut that does not partition the cluster, tracking never ends.
-        let is_endless = raised.earliest_end == Instant::NEVER;
+        let is_endless = spec.earliest_end == Instant::NEVER;
         !held_already && !is_unwritten && !is_endless
     }
 
@@ -128,11 +128,11 @@ impl<'a> Acted<'a> {
         if let Some(cause) = before.refusal {
             return Some(StoryResult::Refused { cause });
         }
-        if let Command::Own(own) = self.command
-            && is_about_others(world, own)
+        if let Command::Custom(custom) = self.command
+            && is_about_others(world, custom)
             && self.executors.is_empty()
         {
-            let is_missing = missing_nodes(world, &world.commands()[world.acted() - 1].command).count > 0;
+            let is_missing = missing_nodes(world, &world.commands()[world.executed() - 1].command).count > 0;
             let cause = if is_missing { RefusalCause::NoNode } else { RefusalCause::Down };
             return Some(StoryResult::Refused { cause });
         }
@@ -151,7 +151,7 @@ impl<'a> Acted<'a> {
             }
             Command::Delay(from, to, _) => [from, to].map(|end| world.selected(end, false)),
             Command::Drop(target) => [vec![target.from], vec![target.to]],
-            Command::Own(own) if is_about_others(world, own) => {
+            Command::Custom(own) if is_about_others(world, own) => {
                 let executors = match &own.others {
                     // None of the nodes that should run the command is up.
                     Some((_, named)) if self.executors.is_empty() => world.selected(named, false),
@@ -176,17 +176,19 @@ impl<'a> Acted<'a> {
         ends.map(NodeSet::of)
     }
 
-    pub fn describe(&self, scene: &Scene<'_>, before: &Before) -> StoryAction {
-        let world = scene.world;
-        let index = world.acted() - 1;
+    pub fn describe(&self, context: &StoryContext<'_>, before: &Before) -> StoryAction {
+        let world = context.world;
+        let index = world.executed() - 1;
         let action = self.action(world);
         let setting = match self.command {
             Command::Set(name, value) => Some([name.to_string(), value.to_string()]),
             _ => None,
         };
-        let is_split = action.is_some_and(is_about_network) && scene.sides.is_split();
+        let is_split = action.is_some_and(is_about_network) && context.sides.is_split();
         let label = match self.command {
-            Command::Own(own) => world.deeds().iter().find(|deed| deed.name == own.deed).map(|deed| deed.label.into()),
+            Command::Custom(custom) => {
+                world.deeds().iter().find(|deed| deed.name == custom.deed).map(|deed| deed.label.into())
+            }
             _ => None,
         };
         let [nodes, peers] = self.named_nodes(world, before);
@@ -209,8 +211,8 @@ impl<'a> Acted<'a> {
             role: before.shared_role(&self.nodes),
             value: self.value(world),
             setting,
-            link: self.raised().and_then(|raised| raised.link),
-            sides: if is_split { sides(scene) } else { Vec::new() },
+            link: self.spec().and_then(|spec| spec.link),
+            sides: if is_split { sides(context) } else { Vec::new() },
             during: None,
         }
     }
@@ -220,7 +222,7 @@ impl<'a> Acted<'a> {
             // A read resumes the tracking of an earlier write, so do not report that write's kind of action.
             Some(index) if world.request(index).written.is_none() => Some(QuestionAction::Read),
             _ if matches!(self.command, Command::Set(..)) => Some(QuestionAction::Set),
-            _ => self.question.map(|question| question.raised.action),
+            _ => self.question.map(|question| question.spec.action),
         }
     }
 
@@ -235,14 +237,14 @@ impl<'a> Acted<'a> {
             Command::Slow(_, handling) => return Some(handling.to_string()),
             // The amount keeps the unit in which it was given.
             Command::Clock(..) | Command::Drift(..) => {
-                return world.commands()[world.acted() - 1].text().rsplit(' ').next().map(String::from);
+                return world.commands()[world.executed() - 1].text().rsplit(' ').next().map(String::from);
             }
             _ => {}
         }
         if self.requests.len() == 1 {
             return StoreWrite::of(&world.request(self.requests.start)).value;
         }
-        let is_write = is_update(self.raised()?.action);
+        let is_write = is_update(self.spec()?.action);
         let count = self.count.as_ref().filter(|_| is_write)?;
         match &count.merge {
             Some(merge) => merge.writes.last().filter(|_| self.nodes.len() == 1).map(|write| write.name.clone()),
@@ -252,8 +254,8 @@ impl<'a> Acted<'a> {
 }
 
 /// Returns whether a command is about nodes other than those that run it, as `forget 6 at 1` is.
-fn is_about_others(world: &dyn World, own: &Own) -> bool {
-    world.deeds().iter().any(|deed| deed.name == own.deed && deed.needs == Needs::Down)
+fn is_about_others(world: &dyn World, custom: &Custom) -> bool {
+    world.deeds().iter().any(|deed| deed.name == custom.deed && deed.needs == Needs::Down)
 }
 
 /// Returns the nodes that a command names although they do not exist.
@@ -269,8 +271,8 @@ fn missing_nodes(world: &dyn World, command: &Command) -> NodeSet {
 }
 
 /// Describes the write of a real node, which has just raised the latest question.
-pub(super) fn replayed_write(scene: &Scene<'_>) -> StoryAction {
-    let (id, question) = &scene.displayed[0];
+pub(super) fn replayed_write(context: &StoryContext<'_>) -> StoryAction {
+    let (id, question) = &context.displayed[0];
     StoryAction {
         commands: Vec::new(),
         command: String::new(),
@@ -278,12 +280,12 @@ pub(super) fn replayed_write(scene: &Scene<'_>) -> StoryAction {
         label: None,
         action: Some(QuestionAction::Inject),
         question: Some(*id),
-        nodes: NodeSet::of(question.raised.subjects.iter().copied()),
+        nodes: NodeSet::of(question.spec.subjects.iter().copied()),
         peers: NodeSet::default(),
         missing: NodeSet::default(),
         is_empty: false,
         role: None,
-        value: count::of(scene, question).value,
+        value: count::of(context, question).value,
         setting: None,
         link: None,
         sides: Vec::new(),
@@ -291,10 +293,10 @@ pub(super) fn replayed_write(scene: &Scene<'_>) -> StoryAction {
     }
 }
 
-fn sides(scene: &Scene<'_>) -> Vec<NodeSet> {
-    let mut sides = vec![Vec::new(); scene.sides.count()];
-    for node in scene.world.nodes() {
-        sides[scene.sides.side(node)].push(node);
+fn sides(context: &StoryContext<'_>) -> Vec<NodeSet> {
+    let mut sides = vec![Vec::new(); context.sides.count()];
+    for node in context.world.nodes() {
+        sides[context.sides.side(node)].push(node);
     }
     sides.into_iter().map(NodeSet::of).collect()
 }

@@ -81,7 +81,7 @@ impl Eviction {
 
     /// Returns whether the command that is about to run removes a subject too, so that further removals may be its doing.
     pub fn is_superseded(&self, world: &dyn World) -> bool {
-        let Command::Own(next) = &world.commands()[world.acted()].command else { return false };
+        let Command::Custom(next) = &world.commands()[world.executed()].command else { return false };
         let may_remove = matches!(world.intent(&next.deed), Some(Intent::Evict | Intent::Leave));
         may_remove && world.selected(&next.nodes, false).iter().any(|node| self.subjects.binary_search(node).is_ok())
     }

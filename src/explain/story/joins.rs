@@ -2,9 +2,9 @@
 //! members, which is tracked separately.
 
 use super::lines::Lines;
-use super::{Scene, StoryEvent};
+use super::{StoryContext, StoryEvent};
 use crate::explain::action::newcomer::{is_join_agreed, is_on_ring, ring_blocker};
-use crate::explain::action::raised::Raised;
+use crate::explain::action::spec::QuestionSpec;
 use crate::explain::output::QuestionAction;
 use crate::protocol::NodeId;
 use crate::sim::inspect::monitor::Activity;
@@ -29,9 +29,9 @@ pub(super) struct Joins {
 }
 
 impl Joins {
-    pub fn record_question(&mut self, world: &dyn World, raised: &Raised) {
-        if raised.action == QuestionAction::Join && world.clients().is_some() {
-            self.joining.extend(raised.subjects.iter().filter(|node| !is_on_ring(world, **node)));
+    pub fn record_question(&mut self, world: &dyn World, spec: &QuestionSpec) {
+        if spec.action == QuestionAction::Join && world.clients().is_some() {
+            self.joining.extend(spec.subjects.iter().filter(|node| !is_on_ring(world, **node)));
         }
     }
 
@@ -48,8 +48,8 @@ impl Joins {
         })
     }
 
-    pub fn observe(&mut self, scene: &Scene<'_>, activity: &Activity<'_>, lines: &mut Lines) {
-        let Scene { world, sides, .. } = *scene;
+    pub fn observe(&mut self, context: &StoryContext<'_>, activity: &Activity<'_>, lines: &mut Lines) {
+        let StoryContext { world, sides, .. } = *context;
         // A reply to the operator may mean that a joining node cannot get its data.
         for &(node, _) in activity.replies {
             if let Some(source) = world.membership_changes(node).missing_source()

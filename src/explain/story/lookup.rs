@@ -5,17 +5,17 @@ use crate::explain::output::{Lookup, LookupMessage};
 use crate::observe::Fate;
 use crate::protocol::NodeId;
 use crate::report::{LookupResult, Services};
-use crate::sim::command::{Command, Own};
+use crate::sim::command::{Command, Custom};
 use crate::sim::query::World;
 use crate::time::{instant, micros};
 
 /// Returns the command with this index, if it is a lookup.
-fn lookup_command(world: &dyn World, index: usize) -> Option<&Own> {
-    let Command::Own(own) = &world.commands()[index].command else { return None };
-    (own.deed == world.mechanisms().services?.command).then_some(own)
+fn lookup_command(world: &dyn World, index: usize) -> Option<&Custom> {
+    let Command::Custom(custom) = &world.commands()[index].command else { return None };
+    (custom.deed == world.mechanisms().services?.command).then_some(custom)
 }
 
-fn named_service(command: &Own) -> Option<u32> {
+fn named_service(command: &Custom) -> Option<u32> {
     command.words.first()?.parse().ok()
 }
 
@@ -34,7 +34,7 @@ fn with_down_nodes(world: &dyn World, mut result: LookupResult) -> LookupResult 
 
 /// Returns the progress of the latest command, whose line is `line`, if it is a lookup at one running node.
 pub(super) fn progress(world: &dyn World, line: &StoryLine) -> Option<Lookup> {
-    let command = lookup_command(world, world.acted().checked_sub(1)?)?;
+    let command = lookup_command(world, world.executed().checked_sub(1)?)?;
     let nodes = &line.action()?.nodes;
     let &[node, _] = nodes.ranges.first()?;
     if nodes.count > 1 || !world.is_running(node) {

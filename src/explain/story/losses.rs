@@ -1,11 +1,11 @@
 //! Finds the values that are lost to a concurrent write.
 
 use super::lines::Lines;
-use super::{LossCause, Scene, StoryEvent};
+use super::{LossCause, StoryContext, StoryEvent};
 use crate::explain::check::merge::merge_rule;
 use crate::explain::check::store;
-use crate::explain::model::poll::Outlook;
-use crate::explain::model::topic::Write;
+use crate::explain::model::evaluation::Convergence;
+use crate::explain::model::goal::Write;
 use crate::explain::output::StoreWrite;
 use crate::protocol::{Means, NodeId, Note, Update};
 use crate::report::Reason;
@@ -104,8 +104,8 @@ impl Losses {
     }
 
     /// Pairs each write among `requests` with the previous acknowledged write to its key, to check for conflicts later.
-    pub fn record_requests(&mut self, scene: &Scene<'_>, requests: Range<usize>) {
-        let Scene { world, sides, .. } = *scene;
+    pub fn record_requests(&mut self, context: &StoryContext<'_>, requests: Range<usize>) {
+        let StoryContext { world, sides, .. } = *context;
         for index in requests {
             let request = world.request(index);
             if request.written.is_none() {
@@ -127,11 +127,11 @@ impl Losses {
 
     /// Reports each write that every replica has dropped in favor of a concurrent write, or of an earlier write from a
     /// node with a fast clock.
-    pub fn check_stores(&mut self, scene: &Scene<'_>, lines: &mut Lines) {
-        let Scene { world, sides, .. } = *scene;
+    pub fn check_stores(&mut self, context: &StoryContext<'_>, lines: &mut Lines) {
+        let StoryContext { world, sides, .. } = *context;
         let is_overwritten = |index: usize| {
-            let poll = store::poll(world, sides, &Write::of_request(world, index));
-            poll.outlook == Outlook::Never(Reason::Overwritten)
+            let evaluation = store::evaluate(world, sides, &Write::of_request(world, index));
+            evaluation.convergence == Convergence::Never(Reason::Overwritten)
         };
         let value = |index: usize| StoreWrite::of(&world.request(index)).value;
         let mut told = Vec::new();
@@ -159,7 +159,7 @@ impl Losses {
 /// Returns a conflict if the writer of a shared value had not seen the previous version.
 fn skipped_version(world: &dyn World, update: Update, held: u32) -> Option<Conflict> {
     let loser = Update { version: update.version.checked_sub(1).filter(|version| *version > held)?, ..update };
-    let cause = if world.tally().of(loser)?.born == world.now() { LossCause::Tie } else { LossCause::Version };
+    let cause = if world.tally().of(loser)?.written_at == world.now() { LossCause::Tie } else { LossCause::Version };
     // The same value written at several nodes is not a conflict.
     (world.update_name(loser) != world.update_name(update)).then_some(Conflict { loser, winner: update, cause })
 }

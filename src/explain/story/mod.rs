@@ -26,7 +26,7 @@ pub use report::{
     StoryResult, Takeover,
 };
 
-use super::action::raised::{Raised, is_about_network};
+use super::action::spec::{QuestionSpec, is_about_network};
 use super::check::store;
 use super::model::sides::Sides;
 use super::output::{Lookup, QuestionAction, QuestionKind, RollingProgress, StoreWrite};
@@ -38,7 +38,7 @@ use crate::sim::command::Command;
 use crate::sim::inspect::monitor::Activity;
 use crate::sim::query::World;
 use crate::time::micros;
-use action::{Acted, Before};
+use action::{Before, ExecutedCommand};
 use catalog::CatalogChanges;
 use eviction::Eviction;
 use joins::Joins;
@@ -59,7 +59,7 @@ const MAX_WATCHES: usize = 4;
 const MAX_WAIT_IN_DETECTION_TIMES: u64 = 5;
 
 /// The parts of the run's state that are needed to write its summary.
-pub(super) struct Scene<'a> {
+pub(super) struct StoryContext<'a> {
     pub world: &'a dyn World,
     pub sides: &'a Sides,
     pub outages: &'a Outages,
@@ -69,10 +69,10 @@ pub(super) struct Scene<'a> {
     pub background: &'a [Question],
 }
 
-impl Scene<'_> {
+impl StoryContext<'_> {
     fn question(&self, watch: &Watch) -> &Question {
         let mut all = self.displayed.iter().map(|(_, question)| question).chain(self.background);
-        let question = all.find(|question| watch.follows(&question.raised));
+        let question = all.find(|question| watch.follows(&question.spec));
         question.expect("the timeline keeps every watched question").for_story()
     }
 }
@@ -99,14 +99,14 @@ pub(super) struct StoryWriter {
 }
 
 impl StoryWriter {
-    /// Returns whether some line is still waiting for the result of the action `raised`, so that it must stay tracked.
-    pub fn watches(&self, raised: &Raised) -> bool {
-        self.watches.iter().any(|watch| watch.follows(raised))
+    /// Returns whether some line is still waiting for the result of the action `spec`, so that it must stay tracked.
+    pub fn watches(&self, spec: &QuestionSpec) -> bool {
+        self.watches.iter().any(|watch| watch.follows(spec))
     }
 
-    /// Stops waiting for the result of the action `raised`, because its update was overwritten without a command.
-    pub fn discard(&mut self, raised: &Raised) {
-        for watch in self.watches.extract_if(.., |watch| watch.follows(raised)) {
+    /// Stops waiting for the result of the action `spec`, because its update was overwritten without a command.
+    pub fn discard(&mut self, spec: &QuestionSpec) {
+        for watch in self.watches.extract_if(.., |watch| watch.follows(spec)) {
             watch.freeze(&mut self.lines, None);
         }
     }
@@ -123,16 +123,16 @@ impl StoryWriter {
 
     /// Saves the progress of each action that awaits its result. Must be called before each command, because the
     /// command may change that progress.
-    pub fn prepare(&mut self, scene: &Scene<'_>) {
-        self.before = Before::of(scene.world);
-        self.replies.close(scene.world, &mut self.lines);
+    pub fn prepare(&mut self, context: &StoryContext<'_>) {
+        self.before = Before::of(context.world);
+        self.replies.close(context.world, &mut self.lines);
         if let Some(quiet) = &mut self.quiet {
-            quiet.before_command = quiet.result(scene.world);
+            quiet.before_command = quiet.result(context.world);
         }
         self.watches.retain_mut(|watch| {
-            let count = watch.count(scene);
+            let count = watch.count(context);
             if count.ending == StoryEnding::Answered {
-                watch.finish(scene.world, &mut self.lines, count);
+                watch.finish(context.world, &mut self.lines, count);
                 return false;
             }
             watch.before = Some(count);
@@ -141,34 +141,34 @@ impl StoryWriter {
     }
 
     /// Adds a line for the command that has just run. Must be called after the timeline has raised its question.
-    pub fn record_command(&mut self, scene: &Scene<'_>, activity: &Activity<'_>) {
-        let acted = Acted::new(scene, &self.before, activity);
-        let mut action = acted.describe(scene, &self.before);
-        self.verdicts.record_command(scene.world, &action, acted.raised(), &mut self.lines);
-        self.losses.record_requests(scene, acted.requests.clone());
-        self.revivals.record_requests(scene.world, acted.requests.clone());
-        if let Some(raised) = acted.raised() {
-            self.joins.record_question(scene.world, raised);
+    pub fn record_command(&mut self, context: &StoryContext<'_>, activity: &Activity<'_>) {
+        let executed = ExecutedCommand::new(context, &self.before, activity);
+        let mut action = executed.describe(context, &self.before);
+        self.verdicts.record_command(context.world, &action, executed.spec(), &mut self.lines);
+        self.losses.record_requests(context, executed.requests.clone());
+        self.revivals.record_requests(context.world, executed.requests.clone());
+        if let Some(spec) = executed.spec() {
+            self.joins.record_question(context.world, spec);
         }
         if action.action.is_some_and(is_about_network)
-            || matches!(acted.command, Command::Set(name, _) if name == "loss")
+            || matches!(executed.command, Command::Set(name, _) if name == "loss")
         {
             self.end_quiet_period();
         }
 
-        let mut has_own_result = acted.has_result();
-        if self.joins_last_line(&acted, &action) {
-            let line = self.lines.merge_with_last(&mut action, &acted.nodes);
+        let mut has_own_result = executed.has_result();
+        if self.joins_last_line(&executed, &action) {
+            let line = self.lines.merge_with_last(&mut action, &executed.nodes);
             self.watches.retain(|watch| watch.line != line);
         } else {
-            self.lines.begin_action(&acted.nodes);
+            self.lines.begin_action(&executed.nodes);
         }
-        let commands = action.commands[0] as usize..scene.world.acted();
+        let commands = action.commands[0] as usize..context.world.executed();
         for mut watch in std::mem::take(&mut self.watches) {
             let before = watch.before.take().expect("`prepare` has counted");
-            let effect = watch.effect_of(scene, &acted, &before);
+            let effect = watch.effect_of(context, &executed, &before);
             let goes_on = matches!(effect, CommandEffect::Continue | CommandEffect::Defer);
-            if goes_on && watch.is_asked_again(scene, &acted, commands.clone()) {
+            if goes_on && watch.is_asked_again(context, &executed, commands.clone()) {
                 has_own_result = false;
                 let is_spreading = before.kind == QuestionKind::Update && before.ending == StoryEnding::Interrupted;
                 action.during = is_spreading.then(|| Box::new(before.clone()));
@@ -185,33 +185,39 @@ impl StoryWriter {
             }
         }
 
-        let line = self.lines.push(scene.world, StoryEvent::Action(action));
-        match acted.raised() {
-            Some(raised) if has_own_result => self.watch(scene, Watch::new(line, commands, raised)),
-            _ if !acted.requests.is_empty() => self.requests.push((line, acted.requests.clone())),
-            _ => self.find_other_result(scene, &acted, line, activity),
+        let line = self.lines.push(context.world, StoryEvent::Action(action));
+        match executed.spec() {
+            Some(spec) if has_own_result => self.watch(context, Watch::new(line, commands, spec)),
+            _ if !executed.requests.is_empty() => self.requests.push((line, executed.requests.clone())),
+            _ => self.find_other_result(context, &executed, line, activity),
         }
-        self.observe(scene, activity);
+        self.observe(context, activity);
         self.replies.close_superseded(&mut self.lines);
     }
 
     /// Sets the result of a command that is neither tracked to convergence nor a client request, or begins to wait for
     /// that result.
-    fn find_other_result(&mut self, scene: &Scene<'_>, acted: &Acted<'_>, line: usize, activity: &Activity<'_>) {
-        let world = scene.world;
-        if let Some(result) = acted.shortfall(world, &self.before) {
+    fn find_other_result(
+        &mut self,
+        context: &StoryContext<'_>,
+        executed: &ExecutedCommand<'_>,
+        line: usize,
+        activity: &Activity<'_>,
+    ) {
+        let world = context.world;
+        if let Some(result) = executed.shortfall(world, &self.before) {
             return self.lines.freeze(line, Some(result));
         }
-        if let Some(period) = QuietPeriod::begin(scene, acted, line) {
+        if let Some(period) = QuietPeriod::begin(context, executed, line) {
             self.quiet = Some(period);
             return;
         }
-        match (acted.raised(), acted.command) {
+        match (executed.spec(), executed.command) {
             // A protocol-specific command may get its reply later. Any other command is refused at once or not at all.
-            (None, Command::Own(own)) => {
-                let is_eviction = world.intent(&own.deed) == Some(Intent::Evict) && world.census().is_some();
-                let eviction = is_eviction.then(|| Eviction::new(world, world.selected(&own.nodes, false)));
-                self.replies.expect(world, line, acted.executors.clone(), eviction);
+            (None, Command::Custom(custom)) => {
+                let is_eviction = world.intent(&custom.deed) == Some(Intent::Evict) && world.census().is_some();
+                let eviction = is_eviction.then(|| Eviction::new(world, world.selected(&custom.nodes, false)));
+                self.replies.expect(world, line, executed.executors.clone(), eviction);
             }
             (None, _) if !activity.replies.is_empty() => self.replies.expect(world, line, Vec::new(), None),
             _ => self.lines.freeze(line, None),
@@ -226,22 +232,22 @@ impl StoryWriter {
 
     /// Adds a line for a real node's write, which is no command. Must be called after the timeline has raised its
     /// question.
-    pub fn record_replayed_write(&mut self, scene: &Scene<'_>) {
-        let raised = &scene.displayed[0].1.raised;
-        for watch in self.watches.extract_if(.., |watch| raised.topic.replaces(&scene.question(watch).raised.topic)) {
+    pub fn record_replayed_write(&mut self, context: &StoryContext<'_>) {
+        let spec = &context.displayed[0].1.spec;
+        for watch in self.watches.extract_if(.., |watch| spec.goal.replaces(&context.question(watch).spec.goal)) {
             // As after a command, the line of an overwritten value gets a result only if the value had stopped
             // spreading.
-            let count = Some(watch.count(scene)).filter(|count| count.ending == StoryEnding::Stuck);
+            let count = Some(watch.count(context)).filter(|count| count.ending == StoryEnding::Stuck);
             watch.freeze(&mut self.lines, count);
         }
-        self.lines.begin_action(&raised.subjects);
-        let line = self.lines.push(scene.world, StoryEvent::Action(action::replayed_write(scene)));
-        self.watch(scene, Watch::new(line, 0..0, raised));
+        self.lines.begin_action(&spec.subjects);
+        let line = self.lines.push(context.world, StoryEvent::Action(action::replayed_write(context)));
+        self.watch(context, Watch::new(line, 0..0, spec));
     }
 
     /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts, share a line if they are
     /// tracked together or if none of them has a result.
-    fn joins_last_line(&self, acted: &Acted<'_>, action: &StoryAction) -> bool {
+    fn joins_last_line(&self, executed: &ExecutedCommand<'_>, action: &StoryAction) -> bool {
         let Some((index, last)) = self.lines.last() else { return false };
         let is_repeated = matches!(action.action, Some(QuestionAction::Kill | QuestionAction::Restart))
             && last
@@ -251,16 +257,16 @@ impl StoryWriter {
             return false;
         }
         match self.watches.iter().find(|watch| watch.line == index) {
-            Some(watch) => acted.has_result() && acted.is_series() && watch.takeovers.is_empty(),
-            None => !acted.has_result(),
+            Some(watch) => executed.has_result() && executed.is_series() && watch.takeovers.is_empty(),
+            None => !executed.has_result(),
         }
     }
 
-    fn watch(&mut self, scene: &Scene<'_>, new: Watch) {
+    fn watch(&mut self, context: &StoryContext<'_>, new: Watch) {
         if self.watches.len() == MAX_WATCHES {
             // When too many actions await results, drop an ongoing outage last, because later actions are timed from
             // its start.
-            let worth = |watch: &Watch| (!watch.is_late, watch.is_about_outage(scene));
+            let worth = |watch: &Watch| (!watch.is_late, watch.is_about_outage(context));
             let index = (0..MAX_WATCHES).min_by_key(|index| worth(&self.watches[*index])).unwrap_or_default();
             self.watches.remove(index).freeze(&mut self.lines, None);
         }
@@ -268,85 +274,86 @@ impl StoryWriter {
     }
 
     /// Records the consequences of a handler. Must be called after the questions have observed it.
-    pub fn observe(&mut self, scene: &Scene<'_>, activity: &Activity<'_>) {
+    pub fn observe(&mut self, context: &StoryContext<'_>, activity: &Activity<'_>) {
         for &(node, note) in activity.notes {
             match note {
-                Note::Believes { .. } => self.verdicts.observe(scene, activity, (node, note), &mut self.lines),
+                Note::Believes { .. } => self.verdicts.observe(context, activity, (node, note), &mut self.lines),
                 Note::Learned { update, .. } => {
-                    self.losses.observe(scene.world, (node, note), &mut self.lines);
-                    self.revivals.observe(scene.world, update, &mut self.lines);
+                    self.losses.observe(context.world, (node, note), &mut self.lines);
+                    self.revivals.observe(context.world, update, &mut self.lines);
                 }
-                Note::Forgot(_) => self.lines.add_expiry(scene.world, node),
-                Note::TookOver { from, .. } => self.record_takeover(scene, node, from),
+                Note::Forgot(_) => self.lines.add_expiry(context.world, node),
+                Note::TookOver { from, .. } => self.record_takeover(context, node, from),
                 _ => {}
             }
         }
         for &(node, _) in activity.notes {
-            self.catalog.observe(scene.world, node, &mut self.lines);
+            self.catalog.observe(context.world, node, &mut self.lines);
         }
         if !activity.is_local {
-            self.find_stops(scene, activity.node);
+            self.find_stops(context, activity.node);
         }
-        if self.quiet.as_mut().is_some_and(|period| period.observe(scene.world, activity.notes)) {
+        if self.quiet.as_mut().is_some_and(|period| period.observe(context.world, activity.notes)) {
             self.end_quiet_period();
         }
-        self.replies.observe(scene.world, activity, !self.requests.is_empty(), &mut self.lines);
-        self.joins.observe(scene, activity, &mut self.lines);
-        let has_request_ended = self.collect_requests(scene.world);
-        let has_answer = self.collect_answers(scene);
+        self.replies.observe(context.world, activity, !self.requests.is_empty(), &mut self.lines);
+        self.joins.observe(context, activity, &mut self.lines);
+        let has_request_ended = self.collect_requests(context.world);
+        let has_answer = self.collect_answers(context);
         // Polling every replica after each handler is too slow, so check only when the replicas are likely to have
         // converged.
         if has_request_ended || has_answer {
-            self.losses.check_stores(scene, &mut self.lines);
-            self.revivals.check_store(scene.world, &mut self.lines);
+            self.losses.check_stores(context, &mut self.lines);
+            self.revivals.check_store(context.world, &mut self.lines);
         }
     }
 
-    fn record_takeover(&mut self, scene: &Scene<'_>, node: NodeId, from: NodeId) {
-        let cause = scene.outages.cause_of_takeover(node);
+    fn record_takeover(&mut self, context: &StoryContext<'_>, node: NodeId, from: NodeId) {
+        let cause = context.outages.cause_of_takeover(node);
         let takeover = Takeover {
             since: cause.map(|cause| micros(cause.at)),
-            at: micros(scene.world.now()),
+            at: micros(context.world.now()),
             node,
             replaced: (from != NodeId::NOBODY).then_some(from),
-            role: if scene.world.has_shards() { NodeRole::Master } else { NodeRole::Leader },
+            role: if context.world.has_shards() { NodeRole::Master } else { NodeRole::Leader },
         };
-        match cause.and_then(|cause| self.watches.iter_mut().find(|watch| watch.awaits_outage_of(scene, cause.command)))
+        match cause
+            .and_then(|cause| self.watches.iter_mut().find(|watch| watch.awaits_outage_of(context, cause.command)))
         {
             Some(watch) => watch.takeovers.push(takeover),
-            None => self.lines.add_takeover(scene.world, takeover),
+            None => self.lines.add_takeover(context.world, takeover),
         }
         // An automatic election has overtaken these.
-        for watch in self.watches.extract_if(.., |watch| watch.awaits_promotion(scene, node)) {
+        for watch in self.watches.extract_if(.., |watch| watch.awaits_promotion(context, node)) {
             watch.freeze(&mut self.lines, None);
         }
     }
 
     /// Records nodes that have stopped. After a handler, `node` is the handler's node. After a command or a step of a
     /// rolling restart, `node` is `NOBODY`, and any node may have stopped.
-    fn find_stops(&mut self, scene: &Scene<'_>, node: NodeId) {
-        let world = scene.world;
+    fn find_stops(&mut self, context: &StoryContext<'_>, node: NodeId) {
+        let world = context.world;
         let crashes = world.tally().detection.crashes();
         let new_crashes = &crashes[self.crashes_seen..];
         self.crashes_seen = crashes.len();
         if node == NodeId::NOBODY {
             for crash in new_crashes {
-                self.record_stop(scene, crash.node, true);
+                self.record_stop(context, crash.node, true);
             }
         } else if !world.is_up(node) {
-            self.record_stop(scene, node, false);
+            self.record_stop(context, node, false);
         }
     }
 
-    fn record_stop(&mut self, scene: &Scene<'_>, node: NodeId, is_commanded: bool) {
-        let error = scene.world.fault(node);
+    fn record_stop(&mut self, context: &StoryContext<'_>, node: NodeId, is_commanded: bool) {
+        let error = context.world.fault(node);
         let has_left = self.verdicts.end_leave(node);
         if error.is_some() || !has_left && !is_commanded {
-            self.lines.add_stop(scene.world, node, error);
+            self.lines.add_stop(context.world, node, error);
             // An earlier cut or packet loss may be why the node has stopped, so stop counting that fault as harmless.
             self.end_quiet_period();
         }
-        for watch in self.watches.extract_if(.., |watch| watch.is_ended_by_stop(scene, node)) {
+        for watch in self.watches.extract_if(.., |watch| watch.is_ended_by_stop(context, node)) {
             watch.freeze(&mut self.lines, None);
         }
     }
@@ -369,11 +376,11 @@ impl StoryWriter {
     }
 
     /// Finalizes the lines of the actions after which the cluster has converged. Returns whether there were any.
-    fn collect_answers(&mut self, scene: &Scene<'_>) -> bool {
+    fn collect_answers(&mut self, context: &StoryContext<'_>) -> bool {
         let open = self.watches.len();
         self.watches.retain_mut(|watch| {
-            let Some(answer) = watch.final_answer(scene) else { return true };
-            watch.finish(scene.world, &mut self.lines, answer);
+            let Some(answer) = watch.final_answer(context) else { return true };
+            watch.finish(context.world, &mut self.lines, answer);
             false
         });
         self.watches.len() < open
@@ -389,8 +396,8 @@ impl StoryWriter {
         self.verdicts.rolling(world, &self.lines)
     }
 
-    pub fn report(&self, scene: &Scene<'_>) -> Story {
-        let world = scene.world;
+    pub fn report(&self, context: &StoryContext<'_>) -> Story {
+        let world = context.world;
         let mut lines = self.lines.to_vec();
         let mut is_open = self.replies.report(world, &mut lines);
         if let Some(period) = &self.quiet {
@@ -398,7 +405,7 @@ impl StoryWriter {
         }
         is_open |= self.joins.is_open(world);
         for watch in &self.watches {
-            let count = watch.count(scene);
+            let count = watch.count(context);
             let is_waiting = count.ending == StoryEnding::Interrupted;
             is_open |= is_waiting;
             if !watch.is_late {
@@ -418,9 +425,9 @@ impl StoryWriter {
             line.is_open = requests.clone().any(is_served);
             is_open |= line.is_open;
         }
-        let last_command = world.commands()[..world.acted()].last().filter(|_| is_open);
+        let last_command = world.commands()[..world.executed()].last().filter(|_| is_open);
         // A rolling restart goes on acting long after its command.
-        let ends = self.watches.iter().map(|watch| scene.question(watch).raised.earliest_end);
+        let ends = self.watches.iter().map(|watch| context.question(watch).spec.earliest_end);
         let last_step = last_command.map(|command| ends.fold(command.at, Ord::max));
         let deadline = last_step.map(|at| at + world.detection_time() * MAX_WAIT_IN_DETECTION_TIMES);
         let open_until = deadline.filter(|deadline| world.now() < *deadline).map(micros);

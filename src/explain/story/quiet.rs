@@ -1,7 +1,7 @@
 //! Measures how long the cluster goes without a false positive after a link is cut or packet loss begins.
 
-use super::action::Acted;
-use super::{Scene, StoryResult};
+use super::action::ExecutedCommand;
+use super::{StoryContext, StoryResult};
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::command::Command;
 use crate::sim::query::World;
@@ -20,20 +20,20 @@ pub(super) struct QuietPeriod {
 
 impl QuietPeriod {
     /// Begins a period if the command hinders messages without partitioning the cluster.
-    pub fn begin(scene: &Scene<'_>, acted: &Acted<'_>, line: usize) -> Option<Self> {
-        let world = scene.world;
-        let is_fault = match acted.command {
+    pub fn begin(context: &StoryContext<'_>, executed: &ExecutedCommand<'_>, line: usize) -> Option<Self> {
+        let world = context.world;
+        let is_fault = match executed.command {
             Command::Cut(_) | Command::BlockUdp(_) => true,
             Command::Set(name, _) if name == "loss" => world.settings().share("loss") > 0.0,
             _ => false,
         };
-        if !is_fault || scene.sides.is_split() {
+        if !is_fault || context.sides.is_split() {
             return None;
         }
         // Begin no period if a live node is already marked dead, because the result would hide that false positive.
         let census = world.census()?;
-        let mut opinions = world.nodes().zip(census.opinions());
-        let is_quiet = opinions.all(|(node, opinion)| !world.is_up(node) || opinion.of(Belief::Dead) == 0);
+        let mut by_member = world.nodes().zip(census.by_member());
+        let is_quiet = by_member.all(|(node, status_counts)| !world.is_up(node) || status_counts.of(Belief::Dead) == 0);
         is_quiet.then_some(Self { line, start: world.now(), has_false_suspicion: false, before_command: None })
     }
 

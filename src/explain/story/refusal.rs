@@ -20,10 +20,10 @@ pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause
         }
         Command::Delay(from, to, _) => return missing_end(world, &[from, to]),
         Command::Isolate(nodes) => return missing_end(world, &[nodes]),
-        Command::Own(own) => {
+        Command::Custom(custom) => {
             let deeds = world.deeds();
-            deeds.iter().find(|deed| deed.name == own.deed && deed.needs == Needs::Running)?;
-            &own.nodes
+            deeds.iter().find(|deed| deed.name == custom.deed && deed.needs == Needs::Running)?;
+            &custom.nodes
         }
         Command::Rolling(rolling) => &rolling.nodes,
         Command::Inject(nodes, _)
@@ -68,7 +68,7 @@ fn missing_end(world: &dyn World, ends: &[&Selection]) -> Option<RefusalCause> {
 /// Returns what a node's reply to the command with this index means.
 pub(super) fn reply_kind(world: &dyn World, command: usize, reply: &str) -> ReplyKind {
     match &world.commands()[command].command {
-        Command::Own(own) => world.reply_kind(&own.deed, reply),
+        Command::Custom(custom) => world.reply_kind(&custom.deed, reply),
         // A node replies to `remove` only if it has nothing to delete.
         Command::Remove(_) => ReplyKind::Refusal,
         _ => ReplyKind::Answer,

@@ -68,7 +68,7 @@ pub(super) struct Replies {
 impl Replies {
     /// Waits for a reply to the command that has just run, at once or later from one of `nodes`.
     pub fn expect(&mut self, world: &dyn World, line: usize, nodes: Vec<NodeId>, eviction: Option<Eviction>) {
-        let command = world.acted() - 1;
+        let command = world.executed() - 1;
         self.awaited.push(Awaited {
             line,
             command,
@@ -157,7 +157,7 @@ impl Replies {
             (None, None, Input::Command(command)) => *command == awaited.command,
             // A protocol that does not name the command is taken to answer the latest.
             (None, None, _) => {
-                let is_latest = awaited.command + 1 == world.acted();
+                let is_latest = awaited.command + 1 == world.executed();
                 is_latest && !awaited.is_deferred && awaited.nodes.contains(node) && !is_client_waiting
             }
         })

@@ -64,7 +64,7 @@ pub(super) fn next_expiry(world: &dyn World) -> Option<Instant> {
     // A writer's next write replaces its tombstone.
     let newest = entries.chunk_by(|a, b| a.update.subject == b.update.subject).filter_map(<[_]>::last);
     let is_held = |entry: &&UpdateTally| world.is_removal(entry.update) && entry.knowing > 0 && !entry.forgotten;
-    let deleted_at = newest.filter(is_held).map(|entry| entry.born).min()?;
+    let deleted_at = newest.filter(is_held).map(|entry| entry.written_at).min()?;
     let expiry = deleted_at + world.settings().time(GRACE.name);
     let are_clocks_right = world.nodes().all(|node| world.wall_clock(node) == world.now());
     (are_clocks_right && world.now() <= expiry).then_some(expiry)

@@ -7,8 +7,8 @@
 //! restarts' timeouts.
 
 use super::lines::Lines;
-use super::{Scene, StoryAction};
-use crate::explain::action::raised::{Raised, is_about_network, is_repair};
+use super::{StoryAction, StoryContext};
+use crate::explain::action::spec::{QuestionSpec, is_about_network, is_repair};
 use crate::explain::model::sides::Sides;
 use crate::explain::output::{QuestionAction as Action, RollingProgress};
 use crate::protocol::{Belief, NodeId, Note};
@@ -43,7 +43,7 @@ fn are_seen_alive(world: &dyn World, subjects: &[NodeId]) -> bool {
     let Some(census) = world.census() else { return false };
     subjects.iter().all(|&subject| {
         // The census saves asking each node, unless only some of them monitor the subject.
-        let is_unanimous = census.opinions()[subject.index()].of(Belief::Alive) == world.tally().up;
+        let is_unanimous = census.by_member()[subject.index()].of(Belief::Alive) == world.tally().up;
         let mut observers = world.nodes().filter(|node| world.is_running(*node) && world.monitors(*node, subject));
         is_unanimous || observers.all(|node| world.belief(node, subject) == Belief::Alive)
     })
@@ -55,7 +55,7 @@ pub(super) struct Verdicts {
     leaving: BTreeSet<NodeId>,
     aftermaths: Vec<Aftermath>,
     /// The latest command, if it is a rolling restart for which [`counts_every_verdict`] holds.
-    rolling: Option<Raised>,
+    rolling: Option<QuestionSpec>,
     /// When the timeouts of such a rolling restart end. Cleared by the first command after that.
     storm_end: Option<Instant>,
     /// Whether every verdict still counts.
@@ -72,12 +72,12 @@ impl Verdicts {
         &mut self,
         world: &dyn World,
         action: &StoryAction,
-        raised: Option<&Raised>,
+        spec: Option<&QuestionSpec>,
         lines: &mut Lines,
     ) {
         self.leaving.retain(|node| world.is_up(*node));
         self.aftermaths.retain(|aftermath| world.now() <= aftermath.until);
-        self.rolling = raised.filter(|raised| raised.action == Action::Rolling && counts_every_verdict(world)).cloned();
+        self.rolling = spec.filter(|spec| spec.action == Action::Rolling && counts_every_verdict(world)).cloned();
         self.storm_end.take_if(|end| world.now() > *end);
         self.counts_all &= self.storm_end.is_some() && counts_every_verdict(world);
         // A storm keeps its line through other commands, because a new line would list the same victims again.
@@ -91,7 +91,7 @@ impl Verdicts {
             // These restarts excuse nothing, even once the usual rule applies again.
             return;
         }
-        let Some(Raised { action, subjects, earliest_end, .. }) = raised else { return };
+        let Some(QuestionSpec { action, subjects, earliest_end, .. }) = spec else { return };
         let mut add_aftermath = |end: Instant| {
             self.aftermaths.push(Aftermath { until: end + world.detection_time(), nodes: subjects.clone() });
         };
@@ -108,8 +108,8 @@ impl Verdicts {
     }
 
     pub fn rolling(&self, world: &dyn World, lines: &Lines) -> Option<RollingProgress> {
-        let Raised { acted, start, earliest_end, subjects, .. } = self.rolling.as_ref()?;
-        let Command::Rolling(command) = &world.commands()[acted - 1].command else { return None };
+        let QuestionSpec { executed, start, earliest_end, subjects, .. } = self.rolling.as_ref()?;
+        let Command::Rolling(command) = &world.commands()[executed - 1].command else { return None };
         let elapsed = world.now().since(*start).micros();
         // Without a gap, all batches stop at once.
         let batches = elapsed.checked_div(command.gap.micros()).map_or(u64::MAX, |gaps| gaps + 1);
@@ -127,8 +127,14 @@ impl Verdicts {
         })
     }
 
-    pub fn observe(&self, scene: &Scene<'_>, activity: &Activity<'_>, note: (NodeId, Note), lines: &mut Lines) {
-        let Scene { world, sides, .. } = *scene;
+    pub fn observe(
+        &self,
+        context: &StoryContext<'_>,
+        activity: &Activity<'_>,
+        note: (NodeId, Note),
+        lines: &mut Lines,
+    ) {
+        let StoryContext { world, sides, .. } = *context;
         let (node, Note::Believes { subject, belief: Belief::Dead, source }) = note else { return };
         // A leaving node announces its own death while it is still running.
         if self.leaving.contains(&subject) {

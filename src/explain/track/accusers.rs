@@ -1,9 +1,9 @@
 //! Distinguishes nodes that declared paused or unreachable peers dead from nodes that never knew those peers.
 
 use super::awareness::takes_for_dead;
-use crate::explain::action::raised::Raised;
+use crate::explain::action::spec::QuestionSpec;
+use crate::explain::model::goal::Goal;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Topic;
 use crate::explain::output::{Awareness, Mistakes, NodeAnswer, QuestionAction};
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::inspect::monitor::Activity;
@@ -16,11 +16,11 @@ const MAX_NODES: u32 = 250;
 const MAX_NODES_WITH_NAMES: u32 = 60;
 
 /// Returns the running peers that each node suspects or considers dead after a heal, join, restart or resume.
-pub(super) fn mistakes(raised: &Raised, world: &dyn World) -> Vec<Mistakes> {
-    let peers = match (&raised.topic, raised.action) {
+pub(super) fn mistakes(spec: &QuestionSpec, world: &dyn World) -> Vec<Mistakes> {
+    let peers = match (&spec.goal, spec.action) {
         _ if world.settings().nodes > MAX_NODES_WITH_NAMES => return Vec::new(),
-        (Topic::Members, QuestionAction::Heal | QuestionAction::Join) => world.nodes().collect(),
-        (Topic::Back(nodes), QuestionAction::Restart | QuestionAction::Resume) => nodes.clone(),
+        (Goal::Members, QuestionAction::Heal | QuestionAction::Join) => world.nodes().collect(),
+        (Goal::Back(nodes), QuestionAction::Restart | QuestionAction::Resume) => nodes.clone(),
         _ => return Vec::new(),
     };
     let mistakes_of = |node| {
@@ -49,10 +49,10 @@ pub(super) struct Accusers {
 impl Accusers {
     /// Starts tracking accusations after a pause or a partition. Returns `None` for other actions, and in a cluster of
     /// more than `MAX_NODES` nodes.
-    pub fn new(raised: &Raised, world: &dyn World) -> Option<Self> {
-        let paused = match &raised.topic {
-            Topic::Dead(nodes) if raised.action == QuestionAction::Pause => Some(nodes.clone()),
-            Topic::Split => None,
+    pub fn new(spec: &QuestionSpec, world: &dyn World) -> Option<Self> {
+        let paused = match &spec.goal {
+            Goal::Dead(nodes) if spec.action == QuestionAction::Pause => Some(nodes.clone()),
+            Goal::Split => None,
             _ => return None,
         };
         let nodes = world.settings().nodes;

@@ -1,9 +1,9 @@
 //! Distinguishes nodes that have learned of a crash, leave or return from nodes whose view is right by coincidence.
 
-use crate::explain::action::raised::Raised;
-use crate::explain::check::survey::knows_from_ring;
+use crate::explain::action::spec::QuestionSpec;
+use crate::explain::check::view_counts::knows_from_ring;
+use crate::explain::model::goal::Goal;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Topic;
 use crate::explain::output::{Awareness, NodeAnswer, QuestionAction, QuestionKind};
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::inspect::monitor::Activity;
@@ -23,7 +23,7 @@ pub(super) fn takes_for_dead(world: &dyn World, node: NodeId, subject: NodeId) -
         // A missing entry means that `node` declared the subject dead and then dropped it, unless `node` was added and
         // never joined, or lost its member list in a crash.
         Belief::Unknown => {
-            (node.number() <= world.settings().founders() || detection.accused().contains(&node))
+            (node.number() <= world.settings().initial_nodes() || detection.accused().contains(&node))
                 && detection.accused().contains(&subject)
                 && detection.crashes().iter().all(|crash| crash.node != node)
         }
@@ -54,13 +54,13 @@ pub(super) struct InformedNodes {
 impl InformedNodes {
     /// Starts tracking a crash, leave or return, or returns `None` for any other event. A pause does not count, because
     /// declaring a paused node dead is a false positive.
-    pub fn new(raised: &Raised, world: &dyn World, sides: &Sides) -> Option<Self> {
-        let (Topic::Dead(nodes) | Topic::Left { nodes, .. } | Topic::Back(nodes)) = &raised.topic else { return None };
-        let kind = raised.topic.kind();
-        let mut informed = (raised.action != QuestionAction::Pause).then(|| Self {
+    pub fn new(spec: &QuestionSpec, world: &dyn World, sides: &Sides) -> Option<Self> {
+        let (Goal::Dead(nodes) | Goal::Left { nodes, .. } | Goal::Back(nodes)) = &spec.goal else { return None };
+        let kind = spec.goal.kind();
+        let mut informed = (spec.action != QuestionAction::Pause).then(|| Self {
             kind,
-            is_start: kind == QuestionKind::Back && raised.action != QuestionAction::Resume,
-            is_return: matches!(raised.action, QuestionAction::Restart | QuestionAction::Resume),
+            is_start: kind == QuestionKind::Back && spec.action != QuestionAction::Resume,
+            is_return: matches!(spec.action, QuestionAction::Restart | QuestionAction::Resume),
             was_split: sides.is_split(),
             subjects: nodes[..nodes.len().min(MAX_SUBJECTS)].to_vec(),
             heard: vec![0; world.settings().nodes as usize],
@@ -73,7 +73,7 @@ impl InformedNodes {
                 informed.subjects.iter().all(|one| world.belief(*node, *one) == Belief::Unknown && is_listed(*one))
             };
             informed.never_met =
-                world.nodes().skip(world.settings().founders() as usize).filter(has_never_met).collect();
+                world.nodes().skip(world.settings().initial_nodes() as usize).filter(has_never_met).collect();
         }
         // A node can be told to leave twice, so its peers may already know of the leave.
         for &subject in nodes.iter().take(MAX_SUBJECTS).filter(|_| kind == QuestionKind::Left) {

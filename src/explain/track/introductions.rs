@@ -3,8 +3,8 @@
 //! In Cassandra and Riak, a node that hears of a new peer checks with it before marking it alive. The reply to that
 //! check is not what brought the news.
 
-use crate::explain::action::raised::Raised;
-use crate::explain::model::topic::Topic;
+use crate::explain::action::spec::QuestionSpec;
+use crate::explain::model::goal::Goal;
 use crate::explain::output::{QuestionAction, Trigger};
 use crate::protocol::NodeId;
 use crate::sim::inspect::monitor::Activity;
@@ -32,15 +32,15 @@ pub(crate) struct Introductions {
 }
 
 impl Introductions {
-    pub fn new(raised: &Raised, world: &dyn World) -> Self {
+    pub fn new(spec: &QuestionSpec, world: &dyn World) -> Self {
         let mut introductions = Self::default();
-        let Topic::Back(subjects) = &raised.topic else { return introductions };
-        if raised.action == QuestionAction::Resume || world.settings().nodes > MAX_NODES || !world.is_recorded() {
+        let Goal::Back(subjects) = &spec.goal else { return introductions };
+        if spec.action == QuestionAction::Resume || world.settings().nodes > MAX_NODES || !world.is_recorded() {
             return introductions;
         }
         for &subject in subjects {
             let has_generation = world.generation(subject, subject).is_some();
-            let is_joining = raised.action == QuestionAction::Join;
+            let is_joining = spec.action == QuestionAction::Join;
             let lacks_ring = |node| is_joining && world.membership_changes(node).ring_includes(subject) == Some(false);
             let others = world.nodes().filter(|node| world.is_up(*node) && !subjects.contains(node));
             let unaware = others.filter(|node| has_generation || lacks_ring(*node));

@@ -3,7 +3,7 @@
 //! A cause is recorded when the holder is lost, so no later action can take its place by accident. The ledger has one
 //! entry per seat, and scans the nodes only around commands.
 
-use crate::explain::action::raised::{Raised, is_about_network};
+use crate::explain::action::spec::{QuestionSpec, is_about_network};
 use crate::explain::check::seats::{Majority, SeatId, is_in_office};
 use crate::explain::check::{failover, seats};
 use crate::explain::model::sides::Sides;
@@ -114,11 +114,17 @@ impl Outages {
         Majority::new(world, sides, &Vec::from_iter(self.seats.values().map(|seat| seat.holder)))
     }
 
-    /// Records what a handler or a command has changed. `raised` is the command's own question, and gets its
+    /// Records what a handler or a command has changed. `spec` is the command's own question, and gets its
     /// `outage_cause` here.
-    pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>, raised: Option<&mut Raised>) {
-        if let Some(raised) = &raised {
-            self.record_order(world, raised);
+    pub fn observe(
+        &mut self,
+        world: &dyn World,
+        sides: &Sides,
+        activity: &Activity<'_>,
+        spec: Option<&mut QuestionSpec>,
+    ) {
+        if let Some(spec) = &spec {
+            self.record_order(world, spec);
         }
         self.successors.clear();
         for (node, _) in activity.notes.iter().filter(|(_, note)| matches!(note, Note::TookOver { .. })) {
@@ -135,16 +141,16 @@ impl Outages {
                 _ => self.responsible_leave(world, sides),
             };
             let cause = command.map(|command| Cause { command, at: world.now() });
-            self.check_holders(world, sides, cause, raised.as_ref().map(|raised| raised.action));
+            self.check_holders(world, sides, cause, spec.as_ref().map(|spec| spec.action));
             self.leaves.retain(|(node, _)| world.is_up(*node));
         }
-        if let Some(raised) = raised {
-            let fault = self.record_fault(raised);
-            let start = fault.as_ref().map_or(micros(raised.start), |fault| fault.start);
+        if let Some(spec) = spec {
+            let fault = self.record_fault(spec);
+            let start = fault.as_ref().map_or(micros(spec.start), |fault| fault.start);
             // The stopwatch must not start later than a takeover that it waits for.
-            let earlier = self.oldest_pending(world).filter(|oldest| oldest.start < start && raised.is_about_outage());
-            raised.outage_cause = earlier.cloned().or(fault);
-            self.actions.push(as_cause(raised));
+            let earlier = self.oldest_pending(world).filter(|oldest| oldest.start < start && spec.is_about_outage());
+            spec.outage_cause = earlier.cloned().or(fault);
+            self.actions.push(as_cause(spec));
         }
     }
 
@@ -166,11 +172,11 @@ impl Outages {
     }
 
     /// Remembers a command that takes effect later.
-    fn record_order(&mut self, world: &dyn World, raised: &Raised) {
-        let (command, nodes) = (raised.acted - 1, raised.subjects.iter().copied());
-        match (raised.action, &world.commands()[command].command) {
-            (Action::Failover, Command::Own(own)) => {
-                let is_forced = own.deed == "takeover" || !own.words.is_empty();
+    fn record_order(&mut self, world: &dyn World, spec: &QuestionSpec) {
+        let (command, nodes) = (spec.executed - 1, spec.subjects.iter().copied());
+        match (spec.action, &world.commands()[command].command) {
+            (Action::Failover, Command::Custom(custom)) => {
+                let is_forced = custom.deed == "takeover" || !custom.words.is_empty();
                 let cause = Cause { command, at: world.now() };
                 self.failovers.extend(nodes.map(|replica| (replica, ManualFailover { cause, is_forced })));
             }
@@ -213,27 +219,27 @@ impl Outages {
         }
     }
 
-    /// Returns the earlier fault that the cluster is still recovering from, unless `raised` takes its place. See
+    /// Returns the earlier fault that the cluster is still recovering from, unless `spec` takes its place. See
     /// [`ActionQuestion::outage_cause`](crate::explain::output::ActionQuestion::outage_cause).
-    fn record_fault(&mut self, raised: &Raised) -> Option<OutageCause> {
-        let (action, start) = (raised.action, micros(raised.start));
+    fn record_fault(&mut self, spec: &QuestionSpec) -> Option<OutageCause> {
+        let (action, start) = (spec.action, micros(spec.start));
         // A cut adds to a partition, but any other change of the network replaces it.
         let replaces = |old: Action| is_about_network(action) && (action != Action::Cut || old == Action::Cut);
         self.fault.take_if(|fault| is_about_network(fault.action) && replaces(fault.action));
         let is_fault =
             matches!(action, Action::Kill | Action::Pause | Action::Partition | Action::Isolate | Action::Cut);
-        let has_taken_holder = self.is_open_since(raised.command());
+        let has_taken_holder = self.is_open_since(spec.command());
         let is_first = match &self.fault {
-            None => !raised.was_disturbed || has_taken_holder,
+            None => !spec.was_disturbed || has_taken_holder,
             // A partition may have left the service running, on one side or on both.
             Some(fault) if is_about_network(fault.action) => has_taken_holder && !is_about_network(action),
             // Kills at one instant are a single fault.
-            Some(fault) => fault.action == action && fault.start == start && !raised.series.commands.is_empty(),
+            Some(fault) => fault.action == action && fault.start == start && !spec.series.commands.is_empty(),
         };
-        if !(is_fault && is_first && raised.is_about_outage()) {
-            return self.fault.clone().filter(|_| raised.is_about_outage());
+        if !(is_fault && is_first && spec.is_about_outage()) {
+            return self.fault.clone().filter(|_| spec.is_about_outage());
         }
-        self.fault = Some(as_cause(raised));
+        self.fault = Some(as_cause(spec));
         None
     }
 
@@ -262,10 +268,10 @@ impl Outages {
         self.open().any(|(holder, _)| !is_in_office(world, holder))
     }
 
-    /// Returns whether `raised` has begun an outage, or will as its rolling restart goes on.
-    pub fn is_begun_by(&self, raised: &Raised) -> bool {
-        self.fault.as_ref().is_some_and(|fault| fault.command as usize + 1 == raised.acted)
-            || matches!(raised.action, Action::Rolling | Action::Leave) && self.has_holder_among(&raised.subjects)
+    /// Returns whether `spec` has begun an outage, or will as its rolling restart goes on.
+    pub fn is_begun_by(&self, spec: &QuestionSpec) -> bool {
+        self.fault.as_ref().is_some_and(|fault| fault.command as usize + 1 == spec.executed)
+            || matches!(spec.action, Action::Rolling | Action::Leave) && self.has_holder_among(&spec.subjects)
     }
 
     fn has_holder_among(&self, nodes: &[NodeId]) -> bool {
@@ -282,13 +288,13 @@ impl Outages {
     }
 }
 
-fn as_cause(raised: &Raised) -> OutageCause {
+fn as_cause(spec: &QuestionSpec) -> OutageCause {
     OutageCause {
-        action: raised.action,
-        command: raised.acted as u32 - 1,
-        subjects: raised.subjects.clone(),
-        start: micros(raised.start),
-        series: raised.series.commands.clone(),
+        action: spec.action,
+        command: spec.executed as u32 - 1,
+        subjects: spec.subjects.clone(),
+        start: micros(spec.start),
+        series: spec.series.commands.clone(),
     }
 }
 

@@ -12,11 +12,11 @@ use super::staged_join::FrozenTransfers;
 use super::stopwatch::Stopwatch;
 use super::tracker::{Finding, Tracker};
 use super::{replayed, steps};
-use crate::explain::action::raised::{Raised, is_repair};
+use crate::explain::action::spec::{QuestionSpec, is_repair};
 use crate::explain::check::{failover, membership, merge, partial_cut, spread, store};
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
+use crate::explain::model::goal::Goal;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Topic;
 use crate::explain::output::{
     ActionQuestion, AnswerChange, Awareness, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome,
     QuestionState, QuestionStep, Trigger, Waiting,
@@ -39,10 +39,10 @@ pub(crate) const RUMOR_ID_OFFSET: i32 = 1 << 30;
 
 #[derive(Clone)]
 pub(crate) struct Question {
-    pub raised: Raised,
-    /// Each node's current answer. `poll.outlook` reliably says whether the cluster has converged, but the rest of it
+    pub spec: QuestionSpec,
+    /// Each node's current answer. `evaluation.convergence` reliably says whether the cluster has converged, but the rest of it
     /// may be stale.
-    poll: Poll,
+    evaluation: Evaluation,
     tracker: Tracker,
     pub record: RecordWriter,
     pub errors: Option<RoundErrors>,
@@ -65,7 +65,7 @@ pub(crate) struct Question {
     /// For a value that was written at several nodes at once, tracks who has it from any writer. See
     /// [`ActionQuestion::rumor`].
     pub rumor: Option<Box<Question>>,
-    /// Tracks [`Raised::own_writes`] for the story.
+    /// Tracks [`QuestionSpec::own_writes`] for the story.
     pub own_writes: Option<Box<Question>>,
     /// Each node's side in the partition that was last healed, if any.
     pub healed_sides: Rc<[u16]>,
@@ -75,33 +75,33 @@ impl Question {
     /// Starts tracking the cluster's reaction, from the nodes' state right after the action. `record` continues the
     /// history of an earlier action that tracked the same condition.
     pub fn new(
-        raised: Raised,
+        spec: QuestionSpec,
         world: &dyn World,
         sides: &Sides,
         record: Option<RecordWriter>,
         sent_before: u64,
     ) -> Self {
-        let (tracker, poll) = Tracker::start(&raised, world, sides);
-        let record = record.unwrap_or_else(|| RecordWriter::new(world, &poll, sent_before));
-        let last_act = if raised.action == QuestionAction::Rolling { raised.earliest_end } else { raised.start };
+        let (tracker, evaluation) = Tracker::start(&spec, world, sides);
+        let record = record.unwrap_or_else(|| RecordWriter::new(world, &evaluation, sent_before));
+        let last_act = if spec.action == QuestionAction::Rolling { spec.earliest_end } else { spec.start };
         let stopwatch = Stopwatch::new(last_act + world.detection_time());
-        let errors = poll.average.map(|average| RoundErrors::new(world, average));
-        let informed = InformedNodes::new(&raised, world, sides);
-        let is_restored = match raised.topic {
-            Topic::Service(_) | Topic::Leader => raised.was_disturbed,
-            Topic::Members => raised.action == QuestionAction::Restart,
+        let errors = evaluation.average.map(|average| RoundErrors::new(world, average));
+        let informed = InformedNodes::new(&spec, world, sides);
+        let is_restored = match spec.goal {
+            Goal::Service(_) | Goal::Leader => spec.was_disturbed,
+            Goal::Members => spec.action == QuestionAction::Restart,
             _ => false,
         };
-        let held_before = poll.outlook == Outlook::Answered && !is_restored;
+        let held_before = evaluation.convergence == Convergence::Answered && !is_restored;
         let mut question = Self {
-            accusers: Accusers::new(&raised, world),
-            downtime: Downtime::new(&raised, &poll),
+            accusers: Accusers::new(&spec, world),
+            downtime: Downtime::new(&spec, &evaluation),
             caused_takeover: None,
-            introductions: Introductions::new(&raised, world),
-            raised,
+            introductions: Introductions::new(&spec, world),
+            spec,
             informed,
             held_before,
-            poll,
+            evaluation,
             tracker,
             record,
             errors,
@@ -139,7 +139,7 @@ impl Question {
         if let Some(rumor) = &mut self.rumor {
             rumor.clear_if_finished(world, sides);
         }
-        if self.current(world, sides).outlook.state() != QuestionState::Open {
+        if self.current(world, sides).convergence.state() != QuestionState::Open {
             self.record.clear_picture(world.now());
         }
     }
@@ -164,11 +164,11 @@ impl Question {
     }
 
     pub fn counts_rings(&self) -> bool {
-        matches!(&self.tracker, Tracker::Beliefs(survey) if survey.counts_rings)
+        matches!(&self.tracker, Tracker::Beliefs(view_counts) if view_counts.counts_rings)
     }
 
     fn is_following_start(&self) -> bool {
-        self.introductions.is_waiting() || self.raised.newcomer.is_some_and(|one| one.awaits_ring || one.awaits_peers)
+        self.introductions.is_waiting() || self.spec.newcomer.is_some_and(|one| one.awaits_ring || one.awaits_peers)
     }
 
     /// Returns whether `activity` cannot have changed this question's answers.
@@ -177,14 +177,14 @@ impl Question {
     }
 
     pub fn is_answered(&self, world: &dyn World) -> bool {
-        self.poll.outlook == Outlook::Answered
+        self.evaluation.convergence == Convergence::Answered
             && !self.is_action_under_way(world)
             && self.failed_restarts(world).is_empty()
     }
 
     /// Returns the nodes that a rolling restart has left down, because they stopped with an error.
     fn failed_restarts(&self, world: &dyn World) -> Vec<NodeId> {
-        let Raised { action: QuestionAction::Rolling, topic: Topic::Members, subjects, .. } = &self.raised else {
+        let QuestionSpec { action: QuestionAction::Rolling, goal: Goal::Members, subjects, .. } = &self.spec else {
             return Vec::new();
         };
         subjects.iter().copied().filter(|node| !world.is_up(*node) && world.fault(*node).is_some()).collect()
@@ -192,21 +192,21 @@ impl Question {
 
     /// Reads the ledger, after both it and this question have observed an activity.
     pub fn read_outages(&mut self, world: &dyn World, outages: &Outages) {
-        let raised = &self.raised;
+        let spec = &self.spec;
         // An outage after the answer belongs to a later action.
-        if !raised.is_about_outage() || self.end().is_some_and(|end| end < world.now()) {
+        if !spec.is_about_outage() || self.end().is_some_and(|end| end < world.now()) {
             return;
         }
-        self.downtime = self.downtime.and_then(|downtime| downtime.updated(raised, world, &self.poll, outages));
+        self.downtime = self.downtime.and_then(|downtime| downtime.updated(spec, world, &self.evaluation, outages));
         if let Some((_, cause)) = outages.successors.first() {
             // Commands at one instant are a single fault.
-            let is_own = cause.is_some_and(|cause| world.commands()[cause.command].at == raised.start);
-            self.caused_takeover.get_or_insert(is_own && !is_repair(raised.action));
+            let is_own = cause.is_some_and(|cause| world.commands()[cause.command].at == spec.start);
+            self.caused_takeover.get_or_insert(is_own && !is_repair(spec.action));
         }
     }
 
     fn is_action_under_way(&self, world: &dyn World) -> bool {
-        let Raised { earliest_end, action, subjects, .. } = &self.raised;
+        let QuestionSpec { earliest_end, action, subjects, .. } = &self.spec;
         let is_down = |node: &NodeId| world.truth(*node) == Truth::Crashed;
         world.now() < *earliest_end
             || world.now() == *earliest_end && *action == QuestionAction::Rolling && subjects.iter().any(is_down)
@@ -222,7 +222,7 @@ impl Question {
         {
             own.observe(world, sides, activity);
         }
-        if let Some(newcomer) = &mut self.raised.newcomer {
+        if let Some(newcomer) = &mut self.spec.newcomer {
             newcomer.observe(world, sides, activity);
         }
         if let Some(informed) = &mut self.informed {
@@ -232,8 +232,8 @@ impl Question {
             accusers.observe(world, sides, activity);
         }
         self.introductions.observe(world, activity);
-        if self.poll.answers.len() < world.settings().nodes as usize {
-            self.poll.answers.push(NodeAnswer::Down);
+        if self.evaluation.answers.len() < world.settings().nodes as usize {
+            self.evaluation.answers.push(NodeAnswer::Down);
             self.record.add_node();
         }
         self.record.gains.observe(world, activity);
@@ -242,7 +242,7 @@ impl Question {
         }
         let was_running = self.stopwatch.end().is_none();
         self.update(world, sides, activity);
-        if let Some((errors, average)) = self.errors.as_mut().zip(self.poll.average) {
+        if let Some((errors, average)) = self.errors.as_mut().zip(self.evaluation.average) {
             errors.update(world, activity.node, average);
         }
         if was_running || self.stopwatch.end().is_none() {
@@ -252,50 +252,50 @@ impl Question {
 
     pub fn add_steps(&mut self, world: &dyn World, activity: &Activity<'_>) {
         for (node, note) in activity.notes {
-            steps::add(&mut self.steps, &self.raised, &self.healed_sides, world, *node, note);
+            steps::add(&mut self.steps, &self.spec, &self.healed_sides, world, *node, note);
         }
     }
 
     fn update(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         let node = activity.node;
         let finding = match !self.drop_failed_candidates(world, activity) && activity.is_local {
-            true => self.tracker.check(world, sides, node, self.poll.answers[node.index()], activity.notes),
-            false => Finding::PollAgain,
+            true => self.tracker.check(world, sides, node, self.evaluation.answers[node.index()], activity.notes),
+            false => Finding::EvaluateAgain,
         };
         match finding {
-            Finding::Answer(answer, subject) if answer != self.poll.answers[node.index()] => {
-                let was_unanimous = self.poll.yes == self.poll.total;
-                self.poll.set(sides, node, answer);
+            Finding::Answer(answer, subject) if answer != self.evaluation.answers[node.index()] => {
+                let was_unanimous = self.evaluation.yes == self.evaluation.total;
+                self.evaluation.set(sides, node, answer);
                 self.record_change(world, activity, node, subject);
-                if was_unanimous || self.poll.yes == self.poll.total {
-                    self.poll = self.tracker.judge(&self.raised.topic, world, sides, &self.poll);
+                if was_unanimous || self.evaluation.yes == self.evaluation.total {
+                    self.evaluation = self.tracker.judge(&self.spec.goal, world, sides, &self.evaluation);
                 }
             }
-            Finding::PollAgain => {
-                let old = std::mem::take(&mut self.poll.answers);
-                (self.tracker, self.poll) = Tracker::start(&self.raised, world, sides);
+            Finding::EvaluateAgain => {
+                let old = std::mem::take(&mut self.evaluation.answers);
+                (self.tracker, self.evaluation) = Tracker::start(&self.spec, world, sides);
                 for (node, old) in world.nodes().zip(old) {
-                    if self.poll.answers[node.index()] != old {
+                    if self.evaluation.answers[node.index()] != old {
                         self.record_change(world, activity, node, None);
                     }
                 }
             }
             _ => return,
         }
-        self.record.count(world.now(), &self.poll);
+        self.record.count(world.now(), &self.evaluation);
         let is_commanded =
-            !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.raised.acted);
+            !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.spec.executed);
         // If one side of a partition crashes entirely before any node has declared it dead, the condition holds only
         // vacuously. The restart of that side then does not count as lost convergence.
-        let was_vacuous = self.raised.topic == Topic::Split && matches!(self.final_count(), Some([0, _]));
+        let was_vacuous = self.spec.goal == Goal::Split && matches!(self.final_count(), Some([0, _]));
         if was_vacuous && !self.is_answered(world) {
             self.stopwatch.discard_answer();
         }
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
         if self.stopwatch.end() == Some(world.now()) && self.final_count().is_none() {
-            let awareness = self.awareness(world, sides, &self.poll.answers);
-            let uninformed = awareness::uninformed(&self.poll.answers, &awareness);
-            self.final_count = Some((world.now(), [self.poll.yes - uninformed, self.poll.total]));
+            let awareness = self.awareness(world, sides, &self.evaluation.answers);
+            let uninformed = awareness::uninformed(&self.evaluation.answers, &awareness);
+            self.final_count = Some((world.now(), [self.evaluation.yes - uninformed, self.evaluation.total]));
         }
     }
 
@@ -315,7 +315,7 @@ impl Question {
     /// Stops waiting for replicas that have crashed or whose manual failover has timed out. Returns whether there were
     /// any.
     fn drop_failed_candidates(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
-        let Topic::Service(candidates) = &mut self.raised.topic else { return false };
+        let Goal::Service(candidates) = &mut self.spec.goal else { return false };
         let has_given_up = |node: &NodeId| {
             let is_concerned = activity.node == *node || !activity.is_local || !activity.replies.is_empty();
             is_concerned && failover::has_given_up(world, *node)
@@ -327,18 +327,18 @@ impl Question {
     }
 
     fn record_change(&mut self, world: &dyn World, activity: &Activity<'_>, node: NodeId, subject: Option<NodeId>) {
-        let leader = || world.leadership(node)?.leader.filter(|_| self.raised.topic == Topic::Leader);
-        if node == activity.node && self.poll.answers[node.index()] == NodeAnswer::Yes {
+        let leader = || world.leadership(node)?.leader.filter(|_| self.spec.goal == Goal::Leader);
+        if node == activity.node && self.evaluation.answers[node.index()] == NodeAnswer::Yes {
             self.record.count_news(world);
         }
         self.record.change(|| AnswerChange {
             at: micros(world.now()),
             node,
-            answer: self.poll.answers[node.index()],
+            answer: self.evaluation.answers[node.index()],
             subject: subject.or_else(leader),
             belief: subject.map(|subject| world.belief(node, subject)),
             trigger: match [node, NodeId::NOBODY].contains(&activity.node) {
-                true => replayed::trigger(world, activity, &self.raised.topic, subject)
+                true => replayed::trigger(world, activity, &self.spec.goal, subject)
                     .unwrap_or_else(|| Trigger::of((activity.input)())),
                 false => Trigger::Elsewhere,
             },
@@ -346,50 +346,50 @@ impl Question {
     }
 
     /// Returns which nodes meet the tracked condition now, and what the cluster is still waiting for.
-    pub fn current(&self, world: &dyn World, sides: &Sides) -> Poll {
-        let Raised { topic, action, subjects, .. } = &self.raised;
-        let mut poll = match self.poll.outlook {
-            Outlook::Answered => self.poll.clone(),
-            _ => self.tracker.judge(topic, world, sides, &self.poll),
+    pub fn current(&self, world: &dyn World, sides: &Sides) -> Evaluation {
+        let QuestionSpec { goal, action, subjects, .. } = &self.spec;
+        let mut evaluation = match self.evaluation.convergence {
+            Convergence::Answered => self.evaluation.clone(),
+            _ => self.tracker.judge(goal, world, sides, &self.evaluation),
         };
-        if let (Topic::Average, QuestionAction::Inject | QuestionAction::Join, [node]) = (topic, action, &subjects[..])
-        {
+        if let (Goal::Average, QuestionAction::Inject | QuestionAction::Join, [node]) = (goal, action, &subjects[..]) {
             // A paused node has not applied its new input value yet.
-            poll.value =
+            evaluation.value =
                 world.estimate(*node).filter(|_| world.is_running(*node)).map(|estimate| estimate.input.to_string());
         }
         let failed_restarts = self.failed_restarts(world);
         if !failed_restarts.is_empty() {
-            store::count_crashed(world, sides, &failed_restarts, &mut poll);
+            store::count_crashed(world, sides, &failed_restarts, &mut evaluation);
         }
-        let is_spreading = topic.kind() == QuestionKind::Replicas;
-        let is_overdue = poll.outlook.state() == QuestionState::Open && world.now() > self.stopwatch.aftermath_end;
-        let is_meeting_contact = topic.kind() == QuestionKind::Back
-            && self.raised.newcomer.is_some_and(|Newcomer { node, contact, .. }| {
+        let is_spreading = goal.kind() == QuestionKind::Replicas;
+        let is_overdue =
+            evaluation.convergence.state() == QuestionState::Open && world.now() > self.stopwatch.aftermath_end;
+        let is_meeting_contact = goal.kind() == QuestionKind::Back
+            && self.spec.newcomer.is_some_and(|Newcomer { node, contact, .. }| {
                 let can_talk = world.is_running(node) && world.is_running(contact) && world.are_linked(node, contact);
                 let is_unmet = |(a, b)| world.belief(a, b) == Belief::Unknown;
                 can_talk && [(node, contact), (contact, node)].into_iter().all(is_unmet)
             });
-        let waiting = match poll.outlook {
+        let waiting = match evaluation.convergence {
             _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
             _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
-            Outlook::Answered if !failed_restarts.is_empty() => Waiting::Restart,
-            Outlook::Answered if self.expects_news(world) => Waiting::Gossip,
-            Outlook::Answered => match FrozenTransfers::find(world, &self.raised) {
+            Convergence::Answered if !failed_restarts.is_empty() => Waiting::Restart,
+            Convergence::Answered if self.expects_news(world) => Waiting::Gossip,
+            Convergence::Answered => match FrozenTransfers::find(world, &self.spec) {
                 Some(transfers) => transfers.needed_action(world, sides),
-                None => return poll,
+                None => return evaluation,
             },
-            Outlook::Waiting(Waiting::Join) if is_joining(world) => Waiting::Reconnect,
-            Outlook::Waiting(Waiting::Heal | Waiting::Resume) if is_meeting_contact && is_joining(world) => {
+            Convergence::Waiting(Waiting::Join) if is_joining(world) => Waiting::Reconnect,
+            Convergence::Waiting(Waiting::Heal | Waiting::Resume) if is_meeting_contact && is_joining(world) => {
                 Waiting::Reconnect
             }
-            Outlook::Waiting(Waiting::Heal) if is_spreading && sides.is_being_crossed(world) => Waiting::Gossip,
-            Outlook::Waiting(waiting) if is_overdue && waiting != Waiting::Client && sides.has_inner_cut(world) => {
-                partial_cut::waiting(topic, world, sides, &poll, waiting)
+            Convergence::Waiting(Waiting::Heal) if is_spreading && sides.is_being_crossed(world) => Waiting::Gossip,
+            Convergence::Waiting(waiting) if is_overdue && waiting != Waiting::Client && sides.has_inner_cut(world) => {
+                partial_cut::waiting(goal, world, sides, &evaluation, waiting)
             }
-            _ => return poll,
+            _ => return evaluation,
         };
-        poll.pending(Outlook::Waiting(waiting))
+        evaluation.pending(Convergence::Waiting(waiting))
     }
 
     /// Returns whether convergence is about to be lost again, because some node has yet to learn of a recent restart.
@@ -406,40 +406,40 @@ impl Question {
     /// Returns the outcome of an action that has no duration to measure, such as a refused write.
     pub fn outcome(&self, world: &dyn World) -> Option<QuestionOutcome> {
         use QuestionAction::{Failover, Inject, Join, Leave, Remove, Restart, Resume, Start, Write};
-        match (&self.raised.topic, self.raised.action) {
-            (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
+        match (&self.spec.goal, self.spec.action) {
+            (Goal::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
             _ if self.timed_out.is_some() => Some(QuestionOutcome::TimedOut),
             _ if self.downtime.is_some() && self.is_answered(world) && self.downtime(world).is_none() => {
                 Some(QuestionOutcome::Unaffected)
             }
-            _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
+            _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.spec.start) => None,
             _ if !self.held_before || self.expects_news(world) => None,
-            _ if FrozenTransfers::find(world, &self.raised).is_some() => None,
-            (Topic::Left { .. }, _) => Some(QuestionOutcome::Unaffected),
+            _ if FrozenTransfers::find(world, &self.spec).is_some() => None,
+            (Goal::Left { .. }, _) => Some(QuestionOutcome::Unaffected),
             // These actions can take effect at once, so a duration of zero is a real result.
             (_, Start | Inject | Remove | Write | Failover | Leave) => None,
-            (Topic::Back(_), Restart | Resume | Join) => Some(QuestionOutcome::Unnoticed),
+            (Goal::Back(_), Restart | Resume | Join) => Some(QuestionOutcome::Unnoticed),
             _ => Some(QuestionOutcome::Unaffected),
         }
     }
 
     pub fn describe(&self, world: &dyn World, sides: &Sides, id: i32) -> ActionQuestion {
-        let (raised, poll) = (&self.raised, self.current(world, sides));
-        let is_stuck = poll.outlook.state() == QuestionState::Stuck;
-        let gap = is_stuck.then(|| Gap::of(&spread::written(&raised.topic, world), world, sides, &poll)).flatten();
-        let mut question = poll.into_report(sides);
+        let (spec, evaluation) = (&self.spec, self.current(world, sides));
+        let is_stuck = evaluation.convergence.state() == QuestionState::Stuck;
+        let gap = is_stuck.then(|| Gap::of(&spread::written(&spec.goal, world), world, sides, &evaluation)).flatten();
+        let mut question = evaluation.into_report(sides);
         if question.reason.is_none() && question.waiting.is_none() {
             question.end = Some(micros(self.stopwatch.end().unwrap_or(world.now())));
         }
         question.awareness = self.awareness(world, sides, &question.answers);
         question.informed -= awareness::uninformed(&question.answers, &question.awareness);
-        if raised.topic == Topic::Members {
+        if spec.goal == Goal::Members {
             question.sees = membership::view_sizes(world);
         }
         if let Some(accusers) = &self.accusers {
             question.considered_dead = accusers.considered_dead(world, sides);
         }
-        question.mistakes = accusers::mistakes(raised, world);
+        question.mistakes = accusers::mistakes(spec, world);
         if question.reason == Some(Reason::NoMajority) {
             question.leaderless = failover::leaderless_datacenters(world);
         }
@@ -447,16 +447,16 @@ impl Question {
         let outcome = self.outcome(world).filter(|outcome| !(is_stuck && *outcome == QuestionOutcome::TimedOut));
         ActionQuestion {
             id,
-            kind: raised.topic.kind(),
-            action: raised.action,
-            command: raised
-                .acted
+            kind: spec.goal.kind(),
+            action: spec.action,
+            command: spec
+                .executed
                 .checked_sub(1)
                 .filter(|_| id >= 0)
                 .map_or("", |index| world.commands()[index].text())
                 .into(),
-            subjects: raised.subjects.clone(),
-            start: micros(raised.start),
+            subjects: spec.subjects.clone(),
+            start: micros(spec.start),
             aftermath_end: micros(self.stopwatch.aftermath_end),
             relapses: self.stopwatch.relapses.clone(),
             outcome: question.outcome.or(outcome),
@@ -464,21 +464,21 @@ impl Question {
             cleared_before: self.record.cleared_before,
             steps: self.steps.clone(),
             gap,
-            link: raised.link,
+            link: spec.link,
             downtime: self.downtime(world),
-            outage_cause: raised.outage_cause.clone(),
-            has_other_cause: raised.outage_cause.is_some() || self.caused_takeover == Some(false),
-            merge: merge::describe(world, &spread::updates_of(&raised.topic, world)),
-            is_unwritten: spread::is_unwritten(&raised.topic, world),
-            version: spread::shared_version(&raised.topic, world),
-            newcomer: raised.newcomer.map(|newcomer| newcomer.describe(world, sides.column())),
+            outage_cause: spec.outage_cause.clone(),
+            has_other_cause: spec.outage_cause.is_some() || self.caused_takeover == Some(false),
+            merge: merge::describe(world, &spread::updates_of(&spec.goal, world)),
+            is_unwritten: spread::is_unwritten(&spec.goal, world),
+            version: spread::shared_version(&spec.goal, world),
+            newcomer: spec.newcomer.map(|newcomer| newcomer.describe(world, sides.column())),
             rumor: self.rumor.as_ref().map(|rumor| Box::new(rumor.describe(world, sides, id + RUMOR_ID_OFFSET))),
             ..question
         }
     }
 
     pub fn size(&self) -> usize {
-        self.poll.answers.len() * BYTES_PER_NODE
+        self.evaluation.answers.len() * BYTES_PER_NODE
             + self.record.size()
             + self.rumor.as_ref().map_or(0, |rumor| rumor.size())
             + self.own_writes.as_ref().map_or(0, |own| own.size())
@@ -487,7 +487,9 @@ impl Question {
 
 /// Returns whether a node that was recently told to join may still be connecting.
 fn is_joining(world: &dyn World) -> bool {
-    let acted = world.commands()[..world.acted()].iter().rev();
-    let mut recent = acted.take_while(|timed| world.now() < timed.at + JOIN_TIMEOUT).map(|timed| &timed.command);
-    recent.any(|command| is_add_node(command) || matches!(command, Command::Own(own) if world.is_join(&own.deed)))
+    let executed = world.commands()[..world.executed()].iter().rev();
+    let mut recent = executed.take_while(|timed| world.now() < timed.at + JOIN_TIMEOUT).map(|timed| &timed.command);
+    recent.any(|command| {
+        is_add_node(command) || matches!(command, Command::Custom(custom) if world.is_join(&custom.deed))
+    })
 }

@@ -1,7 +1,7 @@
 //! Records each node's progress after an action, such as when and why it got an update. Times are in microseconds.
 
 use super::gains::Gains;
-use crate::explain::model::poll::Poll;
+use crate::explain::model::evaluation::Evaluation;
 use crate::explain::output::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, NodeAnswer, Trigger};
 use crate::report::listing::timer_id;
 use crate::sim::inspect::monitor::{Envelope, Input};
@@ -47,10 +47,11 @@ pub(crate) struct RecordWriter {
 }
 
 impl RecordWriter {
-    pub fn new(world: &dyn World, poll: &Poll, sent_before: u64) -> Self {
+    pub fn new(world: &dyn World, evaluation: &Evaluation, sent_before: u64) -> Self {
         let (at, interval) = (world.now(), world.mechanisms().gossip_interval);
         let round = interval.map(|interval| interval.micros() as f64);
-        let initial = if poll.answers.len() <= MAX_DETAILED_NODES { poll.answers.clone() } else { Vec::new() };
+        let initial =
+            if evaluation.answers.len() <= MAX_DETAILED_NODES { evaluation.answers.clone() } else { Vec::new() };
         let record =
             AnswerRecord { start: micros(at), round, skipped: 0, initial, changes: Vec::new(), counts: Vec::new() };
         let period = interval.unwrap_or(world.interval());
@@ -58,7 +59,7 @@ impl RecordWriter {
         let mut gains = Gains::default();
         gains.read_values(world);
         let mut writer = Self { record, period, revision: 0, sent_before, messages, gains, cleared_before: 0.0 };
-        writer.count(at, poll);
+        writer.count(at, evaluation);
         writer
     }
 
@@ -114,8 +115,9 @@ impl RecordWriter {
         self.messages.sent_until_stop = (world.tally().sent - self.sent_before).try_into().unwrap_or(u32::MAX);
     }
 
-    pub fn count(&mut self, at: Instant, poll: &Poll) {
-        let count = AnswerCount { at: micros(at), yes: poll.yes, doubt: poll.doubt, total: poll.total };
+    pub fn count(&mut self, at: Instant, evaluation: &Evaluation) {
+        let count =
+            AnswerCount { at: micros(at), yes: evaluation.yes, doubt: evaluation.doubt, total: evaluation.total };
         if self.record.counts.last().is_some_and(|last| AnswerCount { at: count.at, ..*last } == count) {
             return;
         }

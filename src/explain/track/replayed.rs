@@ -1,8 +1,8 @@
 //! When a recording of real nodes is replayed, finds its client writes, and what caused each recorded state change.
 
-use crate::explain::action::raised::{Raised, raised};
+use crate::explain::action::spec::{QuestionSpec, spec};
 use crate::explain::check::spread;
-use crate::explain::model::topic::Topic;
+use crate::explain::model::goal::Goal;
 use crate::explain::output::{QuestionAction, Trigger};
 use crate::protocol::{Means, NodeId, Note};
 use crate::report::Origin;
@@ -11,12 +11,12 @@ use crate::sim::query::World;
 use crate::time::micros;
 
 /// Returns what to track for a client's write that a handler has replayed, and an id that no command has.
-pub(crate) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, Raised)> {
+pub(crate) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, QuestionSpec)> {
     activity.notes.iter().rev().find_map(|(node, note)| {
         let Note::Learned { update, means: Means::Own, .. } = *note else { return None };
         (world.note_origin(*node, note)? == Origin::Client).then(|| {
-            let raised = raised(world, QuestionAction::Inject, vec![*node], Topic::Updates(vec![update]));
-            (-1 - world.tally().order().len() as i32, raised)
+            let spec = spec(world, QuestionAction::Inject, vec![*node], Goal::Updates(vec![update]));
+            (-1 - world.tally().order().len() as i32, spec)
         })
     })
 }
@@ -25,13 +25,13 @@ pub(crate) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, 
 pub(crate) fn trigger(
     world: &dyn World,
     activity: &Activity<'_>,
-    topic: &Topic,
+    goal: &Goal,
     member: Option<NodeId>,
 ) -> Option<Trigger> {
     let is_decisive = |note: &Note| match *note {
         Note::Believes { subject, .. } => member == Some(subject),
         Note::Learned { update, held, .. } => {
-            spread::written(topic, world).iter().any(|asked| update.covers(*asked) && held < asked.version)
+            spread::written(goal, world).iter().any(|asked| update.covers(*asked) && held < asked.version)
         }
         _ => false,
     };

@@ -1,6 +1,6 @@
 //! Handles joins that are staged while committed transfers are in progress, which stalls them until the next commit.
 
-use crate::explain::action::raised::Raised;
+use crate::explain::action::spec::QuestionSpec;
 use crate::explain::check::staged_leave;
 use crate::explain::model::sides::Sides;
 use crate::explain::output::{QuestionAction, Waiting};
@@ -19,8 +19,8 @@ pub(super) struct FrozenTransfers {
 impl FrozenTransfers {
     /// Finds the ring transfers that are stalled because the action staged a join. Returns `None` if a commit is on its
     /// way.
-    pub fn find(world: &dyn World, raised: &Raised) -> Option<Self> {
-        if raised.action != QuestionAction::Join {
+    pub fn find(world: &dyn World, spec: &QuestionSpec) -> Option<Self> {
+        if spec.action != QuestionAction::Join {
             return None;
         }
         let mut all = Vec::new();
@@ -38,7 +38,7 @@ impl FrozenTransfers {
         if all.iter().any(will_commit) {
             return None;
         }
-        let own = all.into_iter().find(|one| raised.subjects.contains(&one.joiner))?;
+        let own = all.into_iter().find(|one| spec.subjects.contains(&one.joiner))?;
         world.forwarded_command(Intent::Commit).is_none().then_some(own)
     }
 

@@ -1,22 +1,22 @@
 //! Picks the milestones after an action, such as the first suspicion, from the notes that nodes emit.
 
-use crate::explain::action::raised::Raised;
+use crate::explain::action::spec::QuestionSpec;
 use crate::explain::output::{QuestionAction, QuestionKind, QuestionStep, StepId};
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::query::World;
 use crate::time::micros;
 
-/// Adds a step for `note` if it is relevant to the action `raised`, and is the first of its kind.
+/// Adds a step for `note` if it is relevant to the action `spec`, and is the first of its kind.
 pub(super) fn add(
     steps: &mut Vec<QuestionStep>,
-    raised: &Raised,
+    spec: &QuestionSpec,
     healed_sides: &[u16],
     world: &dyn World,
     node: NodeId,
     note: &Note,
 ) {
     use QuestionKind::{Back, Dead, Leader, Left, Members, Service, Split};
-    let (id, peer, votes) = match (*note, raised.topic.kind()) {
+    let (id, peer, votes) = match (*note, spec.goal.kind()) {
         (Note::Believes { subject, belief, .. }, kind) if subject != node => {
             let id = match (belief, kind) {
                 (Belief::Suspect, Dead | Left | Split | Service | Leader) => StepId::Suspected,
@@ -34,15 +34,14 @@ pub(super) fn add(
         _ => return,
     };
     // The other side's accusations make nodes doubt their own side for a moment. The end of that is no reunion.
-    let is_reunion =
-        raised.topic.kind() == Members && matches!(raised.action, QuestionAction::Heal | QuestionAction::Join);
+    let is_reunion = spec.goal.kind() == Members && matches!(spec.action, QuestionAction::Heal | QuestionAction::Join);
     let side = |node: NodeId| healed_sides.get(node.index());
     if is_reunion && side(node).is_some() && side(node) == side(peer) {
         return;
     }
-    let is_subject = || match raised.topic.kind() {
+    let is_subject = || match spec.goal.kind() {
         Split => world.is_up(peer) && !world.are_linked(node, peer),
-        _ => raised.subjects.is_empty() || raised.subjects.binary_search(&peer).is_ok(),
+        _ => spec.subjects.is_empty() || spec.subjects.binary_search(&peer).is_ok(),
     };
     if steps.iter().all(|step| step.id != id) && (!matches!(note, Note::Believes { .. }) || is_subject()) {
         steps.push(QuestionStep { id, at: micros(world.now()), node, peer, votes });

@@ -1,13 +1,13 @@
 //! Updates a [question](super::super) incrementally: after each handler, it checks only the node that ran it.
 
-use crate::explain::action::raised::Raised;
+use crate::explain::action::spec::QuestionSpec;
 use crate::explain::check;
 use crate::explain::check::store::Watch;
-use crate::explain::check::survey::Survey;
+use crate::explain::check::view_counts::ViewCounts;
 use crate::explain::check::{membership, spread};
-use crate::explain::model::poll::{Outlook, Poll};
+use crate::explain::model::evaluation::{Convergence, Evaluation};
+use crate::explain::model::goal::Goal;
 use crate::explain::model::sides::Sides;
-use crate::explain::model::topic::Topic;
 use crate::explain::output::{NodeAnswer, QuestionAction};
 use crate::protocol::{Means, NodeId, Note, Update};
 use crate::report::Leadership;
@@ -24,7 +24,7 @@ pub(super) enum Tracker {
     /// The tracked updates, and how many of them are expired tombstones. Empty until the update has been written.
     Updates(Vec<Update>, usize),
     Average(f64),
-    Beliefs(Survey),
+    Beliefs(ViewCounts),
     /// The nodes that take part in elections, in order. Their answers depend on one another.
     Servers(Vec<(NodeId, Leadership)>),
     /// Each node's group and whether the node accepts clients, followed by the time at which to check all nodes again
@@ -41,51 +41,56 @@ pub(super) enum Finding {
     /// The handler's node now has this answer. Includes the peer whose status change caused it, if any.
     Answer(NodeAnswer, Option<NodeId>),
     /// Any node may be affected, so all must be checked again.
-    PollAgain,
+    EvaluateAgain,
 }
 
 impl Tracker {
-    /// Checks `topic` at every node, and returns the result together with a tracker that keeps it up to date.
-    pub fn start(Raised { topic, action, .. }: &Raised, world: &dyn World, sides: &Sides) -> (Self, Poll) {
-        if let Some(mut survey) = membership::survey(topic, world, sides) {
-            if let (Topic::Back(_), QuestionAction::Join) = (topic, action) {
-                survey.follow_join(world, sides);
+    /// Checks `goal` at every node, and returns the result together with a tracker that keeps it up to date.
+    pub fn start(
+        QuestionSpec { goal, action, .. }: &QuestionSpec,
+        world: &dyn World,
+        sides: &Sides,
+    ) -> (Self, Evaluation) {
+        if let Some(mut view_counts) = membership::view_counts(goal, world, sides) {
+            if let (Goal::Back(_), QuestionAction::Join) = (goal, action) {
+                view_counts.follow_join(world, sides);
             }
-            let poll = membership::ask(topic, world, sides, &survey);
-            return (Self::Beliefs(survey), poll);
+            let evaluation = membership::ask(goal, world, sides, &view_counts);
+            return (Self::Beliefs(view_counts), evaluation);
         }
-        let poll = check::poll(topic, world, sides);
+        let evaluation = check::evaluate(goal, world, sides);
         let servers = || Vec::from_iter(world.nodes().filter_map(|node| Some((node, world.leadership(node)?))));
-        let tracker = match topic {
-            Topic::Updates(_) | Topic::Held { .. } => match servers() {
+        let tracker = match goal {
+            Goal::Updates(_) | Goal::Held { .. } => match servers() {
                 servers if servers.is_empty() => {
-                    let updates = spread::updates_of(topic, world);
+                    let updates = spread::updates_of(goal, world);
                     let purged = spread::count_purged(world, &updates);
                     Self::Updates(updates, purged)
                 }
                 servers => Self::Servers(servers),
             },
-            Topic::Leader => Self::Servers(servers()),
-            Topic::Average => Self::Average(poll.average.unwrap_or_default()),
-            Topic::Service(_) => {
-                let is_sampled = world.settings().nodes > MAX_EXACT_OUTAGE_NODES && poll.outlook != Outlook::Answered;
+            Goal::Leader => Self::Servers(servers()),
+            Goal::Average => Self::Average(evaluation.average.unwrap_or_default()),
+            Goal::Service(_) => {
+                let is_sampled =
+                    world.settings().nodes > MAX_EXACT_OUTAGE_NODES && evaluation.convergence != Convergence::Answered;
                 let roles = world.nodes().map(|node| role(world, node)).collect();
                 Self::Shards(roles, is_sampled.then(|| world.now() + world.interval()))
             }
-            Topic::Write(write) => {
+            Goal::Write(write) => {
                 Self::Replicas(write.parts(world).iter().map(|part| Watch::new(world, sides, part)).collect())
             }
-            // A membership topic gets here only if it has no survey, because its subjects are paused or down.
-            Topic::Dead(_) | Topic::Left { .. } | Topic::Back(_) | Topic::Split | Topic::Members => Self::Idle,
+            // A membership goal gets here only if it has no view counts, because its subjects are paused or down.
+            Goal::Dead(_) | Goal::Left { .. } | Goal::Back(_) | Goal::Split | Goal::Members => Self::Idle,
         };
-        (tracker, poll)
+        (tracker, evaluation)
     }
 
     /// Returns whether the tracked condition can change even in a handler that reports no [`Note`].
     pub fn needs_every_handler(&self) -> bool {
         match self {
             Self::Updates(..) | Self::Idle => false,
-            Self::Beliefs(survey) => survey.counts_rings,
+            Self::Beliefs(view_counts) => view_counts.counts_rings,
             _ => true,
         }
     }
@@ -121,57 +126,57 @@ impl Tracker {
     ) -> Finding {
         let has = |test: &dyn Fn(&Note) -> bool| notes.iter().any(|(_, note)| test(note));
         let is_about_update = |note: &Note| matches!(note, Note::Learned { .. } | Note::Dropped(_) | Note::Forgot(_));
-        let poll_if = |has_changed| if has_changed { Finding::PollAgain } else { Finding::Nothing };
+        let evaluate_if = |has_changed| if has_changed { Finding::EvaluateAgain } else { Finding::Nothing };
         let answer = |is_yes| Finding::Answer(NodeAnswer::of(is_yes), None);
         match self {
             Self::Updates(updates, _) if updates.is_empty() => {
-                poll_if(has(&|note| matches!(note, Note::Learned { means: Means::Own, .. })))
+                evaluate_if(has(&|note| matches!(note, Note::Learned { means: Means::Own, .. })))
             }
             Self::Updates(..) if old == NodeAnswer::Unasked || !has(&is_about_update) => Finding::Nothing,
             // Once a node has purged a tombstone, nobody waits for it.
             Self::Updates(updates, purged)
                 if has(&|note| matches!(note, Note::Forgot(_))) && spread::count_purged(world, updates) > *purged =>
             {
-                Finding::PollAgain
+                Finding::EvaluateAgain
             }
             Self::Updates(updates, _) => answer(spread::has_updates(world, node, updates)),
             Self::Average(average) => answer(spread::has_average(world, node, *average)),
-            Self::Beliefs(survey) => {
-                let mut cause = survey.update_ring(world, sides, node);
+            Self::Beliefs(view_counts) => {
+                let mut cause = view_counts.update_ring(world, sides, node);
                 for (_, note) in notes {
                     if let Note::Believes { subject, .. } = *note
-                        && survey.update(world, sides, node, subject)
+                        && view_counts.update(world, sides, node, subject)
                     {
                         cause = Some(subject);
                     }
                 }
-                cause.map_or(Finding::Nothing, |_| Finding::Answer(survey.answer(node), cause))
+                cause.map_or(Finding::Nothing, |_| Finding::Answer(view_counts.answer(node), cause))
             }
             Self::Servers(servers) => {
                 let known = servers.binary_search_by_key(&node, |(id, _)| *id).ok().map(|index| &servers[index].1);
-                poll_if(has(&is_about_update) || world.leadership(node).as_ref() != known)
+                evaluate_if(has(&is_about_update) || world.leadership(node).as_ref() != known)
             }
-            Self::Shards(roles, next_poll) => poll_if(
+            Self::Shards(roles, next_evaluation) => evaluate_if(
                 has(&|note| matches!(note, Note::Serves(_) | Note::TookOver { .. }))
                     || roles[node.index()] != role(world, node)
-                    || next_poll.is_some_and(|due| world.now() >= due),
+                    || next_evaluation.is_some_and(|due| world.now() >= due),
             ),
-            Self::Replicas(watches) => poll_if(watches.iter().any(|watch| watch.has_changed(world, node))),
+            Self::Replicas(watches) => evaluate_if(watches.iter().any(|watch| watch.has_changed(world, node))),
             Self::Idle => Finding::Nothing,
         }
     }
 
-    /// Returns `poll` with its `outlook` (what the cluster is waiting for) recomputed. The outlook depends on more than
+    /// Returns `evaluation` with its `convergence` (what the cluster is waiting for) recomputed. The convergence depends on more than
     /// the nodes' answers, such as messages in flight.
-    pub fn judge(&self, topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Poll {
+    pub fn judge(&self, goal: &Goal, world: &dyn World, sides: &Sides, evaluation: &Evaluation) -> Evaluation {
         match self {
             Self::Updates(updates, _) if !updates.is_empty() => {
-                spread::judge_updates(world, sides, updates, poll.clone())
+                spread::judge_updates(world, sides, updates, evaluation.clone())
             }
-            Self::Average(_) => spread::judge_average(world, sides, poll.clone()),
-            Self::Beliefs(survey) => membership::judge(topic, world, sides, survey, poll.clone()),
-            Self::Shards(_, Some(_)) => poll.clone(),
-            _ => check::poll(topic, world, sides),
+            Self::Average(_) => spread::judge_average(world, sides, evaluation.clone()),
+            Self::Beliefs(view_counts) => membership::judge(goal, world, sides, view_counts, evaluation.clone()),
+            Self::Shards(_, Some(_)) => evaluation.clone(),
+            _ => check::evaluate(goal, world, sides),
         }
     }
 }

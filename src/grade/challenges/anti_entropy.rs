@@ -2,7 +2,7 @@
 
 use crate::grade::plan::selection;
 use crate::grade::property::Property;
-use crate::grade::{Challenge, Demand, Plan, Row};
+use crate::grade::{Challenge, Check, Plan, Row};
 use crate::protocols::program::STARTER;
 use crate::time::Duration;
 
@@ -20,7 +20,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 2,
             plan: |plan| {
                 plan.write(3, 1.0, 5.0);
-                plan.demand(30.0, Demand::AllKnow);
+                plan.check(30.0, Check::AllKnow);
             },
         },
         Row {
@@ -32,9 +32,9 @@ pub const CHALLENGE: Challenge = Challenge {
                 plan.set("loss", "20%");
                 plan.set("duplication", "20%");
                 plan.write(10, 1.0, 9.0);
-                let (victim, crash) = (plan.anyone(), plan.between(3.0, 8.0));
+                let (victim, crash) = (plan.random_node(), plan.between(3.0, 8.0));
                 plan.outage(victim, crash, crash + 2.0);
-                plan.demand(12.0, Demand::NothingInvented);
+                plan.check(12.0, Check::NothingInvented);
             },
         },
         Row {
@@ -45,7 +45,7 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.set("loss", "33%");
                 plan.write(6, 1.0, 8.0);
-                plan.demand(60.0, Demand::AllKnow);
+                plan.check(60.0, Check::AllKnow);
             },
         },
         Row {
@@ -56,7 +56,7 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.write(4, 1.0, 4.0);
                 // Crash late enough that another node has the victim's writes, even if the program only pulls.
-                let (victim, crash) = (plan.anyone(), plan.between(18.0, 30.0));
+                let (victim, crash) = (plan.random_node(), plan.between(18.0, 30.0));
                 let restart = crash + plan.between(0.1, 6.0);
                 plan.outage(victim, crash, restart);
                 converge(plan);
@@ -86,7 +86,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 4,
             plan: |plan| {
                 plan.write(3, 0.2, 1.0);
-                plan.demand_within(5.0, 60.0, Demand::AllKnow);
+                plan.check_within(5.0, 60.0, Check::AllKnow);
             },
         },
         Row {
@@ -101,12 +101,12 @@ pub const CHALLENGE: Challenge = Challenge {
                 plan.set("loss", "20%");
                 (1..=plan.nodes).for_each(|node| plan.at(1.0 + f64::from(node) / 10.0, &format!("inject {node}")));
                 plan.write(5, 4.0, 5.0);
-                plan.demand_within(30.0, 50.0, Demand::AllKnow);
+                plan.check_within(30.0, 50.0, Check::AllKnow);
                 plan.require(60.0, Property::MeanMessageSize(Duration::from_secs(20), 150));
-                let (victim, crash) = (plan.anyone(), plan.between(60.0, 75.0));
+                let (victim, crash) = (plan.random_node(), plan.between(60.0, 75.0));
                 plan.outage(victim, crash, crash + 5.0);
                 plan.converge(15, 30);
-                plan.require_during(1.0, 110.0, Property::Demand(Demand::Bytes(12_000)));
+                plan.require_during(1.0, 110.0, Property::Check(Check::Bytes(12_000)));
             },
         },
     ],
@@ -132,7 +132,7 @@ fn dead_nodes(plan: &mut Plan) {
 
 /// A node restarts and writes again, before it can have recovered its earlier writes.
 fn write_after_restart(plan: &mut Plan) {
-    let writer = plan.anyone();
+    let writer = plan.random_node();
     let write = format!("inject {writer}");
     for second in 0..=plan.up_to(3) {
         plan.at(f64::from(1 + second), &write);
@@ -149,7 +149,7 @@ fn write_after_restart(plan: &mut Plan) {
 fn many_writes(plan: &mut Plan) {
     plan.set("latency", "10ms..900ms");
     plan.set("duplication", "10%");
-    let writer = plan.anyone();
+    let writer = plan.random_node();
     let write = format!("inject {writer}");
     let mut at = 1.0;
     for version in 1..=plan.long_tailed(12.0, 400.0) as u32 {

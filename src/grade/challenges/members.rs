@@ -22,7 +22,7 @@ pub const CHALLENGE: Challenge = Challenge {
             nodes: 10,
             smallest: 2,
             plan: |plan| {
-                let (victim, crash) = (plan.anyone(), plan.long_tailed(13.0, 120.0));
+                let (victim, crash) = (plan.random_node(), plan.long_tailed(13.0, 120.0));
                 plan.at(crash, &format!("kill {victim}"));
                 plan.require_during(crash, crash + 30.0, ACCURATE);
             },
@@ -57,7 +57,7 @@ pub const CHALLENGE: Challenge = Challenge {
             nodes: 5,
             smallest: 2,
             plan: |plan| {
-                let (victim, crash) = (plan.anyone(), plan.between(13.0, 50.0));
+                let (victim, crash) = (plan.random_node(), plan.between(13.0, 50.0));
                 let restart = crash + plan.between(10.0, 40.0);
                 plan.outage(victim, crash, restart);
                 plan.require_during(crash, restart + 25.0, ACCURATE);

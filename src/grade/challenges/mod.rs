@@ -28,12 +28,12 @@ fn cube(plan: &mut Plan, edge: u32, imperfect: bool) {
     for node in 0..edge * edge * edge {
         let mut peers = Vec::new();
         for step in [1, edge, edge * edge] {
-            let place = node / step % edge;
-            peers.extend((place > 0).then(|| node + 1 - step));
-            peers.extend((place + 1 < edge).then(|| node + 1 + step));
+            let index = node / step % edge;
+            peers.extend((index > 0).then(|| node + 1 - step));
+            peers.extend((index + 1 < edge).then(|| node + 1 + step));
         }
         while imperfect && peers.len() < 7 {
-            let other = plan.anyone();
+            let other = plan.random_node();
             if other != node + 1 && !peers.contains(&other) {
                 peers.push(other);
                 break;

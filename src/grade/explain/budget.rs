@@ -1,7 +1,7 @@
 //! Explains why the monitor halted a run: a program error or an exceeded budget, with the amount used.
 
 use super::{query, sending, update};
-use crate::grade::gap::{Gap, time};
+use crate::grade::gap::{Violation, time};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
 use crate::protocol::NodeId;
@@ -13,19 +13,24 @@ use std::collections::{BTreeMap, BTreeSet};
 const STORM_LEAD_MICROS: u64 = 500_000;
 const MICROS_PER_SECOND: u64 = 1_000_000;
 
-pub fn halt(run: &Run, Halt { at, node, reason }: &Halt) -> Gap {
+pub fn halt(run: &Run, Halt { at, node, reason }: &Halt) -> Violation {
     let gap = match reason {
-        Reason::Error(error) | Reason::Limit(error) => {
-            Gap { error_line: run.monitor().error_line, ..Gap::at(*node, format!("Node {node} crashed: {error}"), *at) }
-        }
+        Reason::Error(error) | Reason::Limit(error) => Violation {
+            error_line: run.monitor().error_line,
+            ..Violation::at(*node, format!("Node {node} crashed: {error}"), *at)
+        },
         Reason::Traffic(exceeded) => traffic(run, *exceeded, *at),
         Reason::Steps => steps(run, *at),
         Reason::Memory(values) => {
             let (when, budget) = (time(*at), run.monitor().budgets.memory);
-            Gap::at(*node, format!("At {when}, node {node} held {values} values; its memory budget is {budget}."), *at)
+            Violation::at(
+                *node,
+                format!("At {when}, node {node} held {values} values; its memory budget is {budget}."),
+                *at,
+            )
         }
     };
-    Gap { over_budget: !matches!(reason, Reason::Error(_)), ..gap }
+    Violation { over_budget: !matches!(reason, Reason::Error(_)), ..gap }
 }
 
 /// Returns a sentence that compares the cluster's usage from `since` to `at` with the `budget` per node per second.
@@ -39,7 +44,7 @@ fn rate(run: &Run, used: u64, budget: u64, since: Instant, at: Instant) -> Strin
     }
 }
 
-fn steps(run: &Run, at: Instant) -> Gap {
+fn steps(run: &Run, at: Instant) -> Violation {
     let monitor = run.monitor();
     let (bucket, since) = (&monitor.budgets.steps, monitor.budgets.steps.full_at);
     let recent = monitor.calls.iter().rev().take_while(|call| call.at >= since);
@@ -49,10 +54,10 @@ fn steps(run: &Run, at: Instant) -> Gap {
         rate(run, bucket.spent, bucket.rate, since, at),
         format!("The longest call took {} steps, on node {}.", costliest.steps, costliest.node),
     ];
-    Gap { call: Some(query(costliest, Focus::Any)), ..Gap::at(costliest.node, says.join(" "), at) }
+    Violation { call: Some(query(costliest, Focus::Any)), ..Violation::at(costliest.node, says.join(" "), at) }
 }
 
-fn traffic(run: &Run, exceeded: Traffic, at: Instant) -> Gap {
+fn traffic(run: &Run, exceeded: Traffic, at: Instant) -> Violation {
     let monitor = run.monitor();
     let (bucket, cost): (_, fn(&Sent) -> u64) = match exceeded {
         Traffic::Messages => (&monitor.budgets.messages, |_| 1),
@@ -90,7 +95,7 @@ fn traffic(run: &Run, exceeded: Traffic, at: Instant) -> Gap {
         says.push("End these chains: send from on_tick(), or reply only when there is something new.".into());
     }
     let onset = Some(Instant::from_micros(since.micros().saturating_sub(STORM_LEAD_MICROS)));
-    Gap { onset, call, ..Gap::at(NodeId::NOBODY, says.join(" "), at) }
+    Violation { onset, call, ..Violation::at(NodeId::NOBODY, says.join(" "), at) }
 }
 
 /// Returns whether handling a redundant reply or forward sends more than 1.1 further messages, on average.

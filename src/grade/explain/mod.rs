@@ -1,6 +1,6 @@
 //! Finds the first thing that went wrong in a failed run, and the handler call to open the stepper on.
 //!
-//! A check reports a symptom, as a [`Gap`]. [`diagnose`] replays the run with more instruments and adds its [`Cause`].
+//! A check reports a symptom, as a [`Violation`]. [`diagnose`] replays the run with more instruments and adds its [`Cause`].
 //! Every sentence states a recorded fact. Each starts with a capital, because the page translates sentence by sentence.
 
 mod budget;
@@ -12,7 +12,7 @@ pub(super) use budget::{halt, heaviest};
 pub(super) use variable::members;
 
 use super::Plan;
-use super::gap::{Gap, Symptom};
+use super::gap::{Symptom, Violation};
 use super::run::Run;
 use crate::grade::stepper::{CallQuery, Focus};
 use crate::protocol::NodeId;
@@ -39,7 +39,11 @@ impl Cause {
 }
 
 /// Replays a run that ended with `gap` at `ended`. Returns the gap with its cause, and what its node last printed.
-pub(super) fn diagnose(plan: &Plan, gap: Gap, ended: Instant) -> Result<(Gap, Option<Vec<String>>), Problems> {
+pub(super) fn diagnose(
+    plan: &Plan,
+    gap: Violation,
+    ended: Instant,
+) -> Result<(Violation, Option<Vec<String>>), Problems> {
     let Some(variable) = gap.symptom.variable() else { return Ok((gap, None)) };
     let mut run = Run::start(plan)?;
     let suspects = global::suspects(run.program().code(), variable);
@@ -57,7 +61,7 @@ pub(super) fn diagnose(plan: &Plan, gap: Gap, ended: Instant) -> Result<(Gap, Op
     let cause = global::revise(&run, &suspects, cause, is_not_stored);
     let (node, at) = cause.scene.map_or((gap.node, gap.at), |(node, at)| (node, Some(at)));
     let says = [vec![gap.says.clone()], cause.sentences].concat().join(" ");
-    Ok((Gap { node, at, says, call: cause.call.or(gap.call.clone()), ..gap }, Some(run.printed(node))))
+    Ok((Violation { node, at, says, call: cause.call.or(gap.call.clone()), ..gap }, Some(run.printed(node))))
 }
 
 /// Builds a stepper query that selects exactly this handler call.

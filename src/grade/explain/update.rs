@@ -63,7 +63,7 @@ fn loss(monitor: &Monitor, change: &Change, lost: &str) -> Cause {
 }
 
 /// A sentence that describes a crash or a failed delivery, and the time of that event.
-type Mishap = (String, Instant);
+type FaultNote = (String, Instant);
 
 struct Missing<'a> {
     run: &'a Run,
@@ -145,9 +145,9 @@ impl Missing<'_> {
 
     /// Explains an update that was not delivered, or was lost in a crash, and was never repaired.
     fn not_repaired(&self) -> Cause {
-        let mishap = [self.crash(), self.failed_delivery()].into_iter().flatten().max_by_key(|(_, at)| *at);
-        let since = mishap.as_ref().map_or(self.write.at, |(_, at)| *at);
-        let mut sentences: Vec<_> = mishap.into_iter().map(|(says, _)| says).collect();
+        let fault_note = [self.crash(), self.failed_delivery()].into_iter().flatten().max_by_key(|(_, at)| *at);
+        let since = fault_note.as_ref().map_or(self.write.at, |(_, at)| *at);
+        let mut sentences: Vec<_> = fault_note.into_iter().map(|(says, _)| says).collect();
         let (monitor, node) = (self.monitor, self.node);
         sentences.push(match monitor.delivered().filter(|(at, sent)| sent.to == node && *at > since).count() {
             0 => format!("No message reached node {node} after that."),
@@ -214,12 +214,12 @@ impl Missing<'_> {
         self.monitor.sent.iter().rfind(|message| message.has_update && message.to == self.node)
     }
 
-    fn crash(&self) -> Option<Mishap> {
+    fn crash(&self) -> Option<FaultNote> {
         let crashed = self.run.uptime(self.node).crashed.filter(|crashed| *crashed >= self.write.at)?;
         Some((format!("It lost its memory when it crashed at {}.", time(crashed)), crashed))
     }
 
-    fn failed_delivery(&self) -> Option<Mishap> {
+    fn failed_delivery(&self) -> Option<FaultNote> {
         let Sent { at, from, to, .. } = *self.last_attempt()?;
         let flights = self.run.simulation.observer().flights(at);
         let mut candidates = flights.filter(|flight| (flight.sent, flight.from, flight.to) == (at, from, to));

@@ -3,7 +3,7 @@
 use super::event::Event;
 use super::yaml::Yaml;
 use super::{duration, period};
-use crate::grade::Demand;
+use crate::grade::Check;
 use crate::grade::plan::{Requirement, Timing};
 use crate::grade::property::Property;
 use crate::knob::Problem;
@@ -19,8 +19,8 @@ enum Syntax {
 }
 
 const PROPERTIES: [(&str, Syntax); 12] = [
-    ("converged", Syntax::Plain(Property::Demand(Demand::AllKnow))),
-    ("nothing-invented", Syntax::Plain(Property::Demand(Demand::NothingInvented))),
+    ("converged", Syntax::Plain(Property::Check(Check::AllKnow))),
+    ("nothing-invented", Syntax::Plain(Property::Check(Check::NothingInvented))),
     ("average", Syntax::Percentage(Property::Average)),
     ("membership", Syntax::Time(Property::Membership)),
     ("max-latency", Syntax::Time(Property::MaxLatency)),
@@ -28,7 +28,7 @@ const PROPERTIES: [(&str, Syntax); 12] = [
     ("only-pull", Syntax::Plain(Property::OnlyPull)),
     ("stops-after", Syntax::Count(Property::StopsAfter)),
     ("neighbors-only", Syntax::Plain(Property::NeighborsOnly)),
-    ("max-bytes-per-node", Syntax::Count(|limit| Property::Demand(Demand::Bytes(limit)))),
+    ("max-bytes-per-node", Syntax::Count(|limit| Property::Check(Check::Bytes(limit)))),
     ("messages-per-write-below", Syntax::Count(Property::MessagesPerWrite)),
     ("max-message-size", Syntax::Count(Property::MaxMessageSize)),
 ];
@@ -46,7 +46,7 @@ pub fn parse(field: &Yaml, events: &[Event]) -> Result<Requirement, Problem> {
     let started = || events.iter().filter(|event| event.earliest <= until);
     let has_write = |margin| started().any(|event| event.is_write() && event.earliest + margin <= until);
     let is_too_early = match property {
-        Property::Demand(Demand::AllKnow) | Property::OnlyPull | Property::StopsAfter(_) => !has_write(Duration::ZERO),
+        Property::Check(Check::AllKnow) | Property::OnlyPull | Property::StopsAfter(_) => !has_write(Duration::ZERO),
         Property::MaxLatency(limit) => !has_write(limit),
         Property::Membership(grace) if until < Instant::ZERO + grace => {
             return Err(field.problem("This check comes before the grace period ends, so every program would pass."));
@@ -56,7 +56,7 @@ pub fn parse(field: &Yaml, events: &[Event]) -> Result<Requirement, Problem> {
     if is_too_early {
         return Err(field.problem("Every program would pass this check. Add an “inject” event well before the check."));
     }
-    if when == "by" && matches!(property, Property::Demand(Demand::AllKnow) | Property::Average(_)) {
+    if when == "by" && matches!(property, Property::Check(Check::AllKnow) | Property::Average(_)) {
         let last_event = started().map(|event| event.latest.min(until)).max().unwrap_or(Instant::ZERO);
         return Ok(Requirement::new(last_event, until, Timing::Eventually, property));
     }

@@ -4,13 +4,13 @@ mod state;
 mod traffic;
 
 use super::run::Run;
-use super::{Demand, Gap};
+use super::{Check, Violation};
 use crate::time::Duration;
 
 /// A condition on the nodes' variables, or on the messages sent so far.
 #[derive(Clone, Copy)]
 pub(super) enum Property {
-    Demand(Demand),
+    Check(Check),
     /// Every node's `average` is within this fraction of the mean of all IDs.
     Average(f64),
     /// Every node's `alive` is right about each node that started or crashed at least this long ago.
@@ -39,12 +39,12 @@ impl Property {
         matches!(self, Self::OnlyPull | Self::StopsAfter(_))
     }
 
-    pub fn violation(self, run: &Run) -> Option<Gap> {
+    pub fn violation(self, run: &Run) -> Option<Violation> {
         match self {
-            Self::Demand(Demand::AllKnow) => state::missing_update(run).or_else(|| state::invented_update(run)),
-            Self::Demand(Demand::NothingInvented) => state::invented_update(run),
-            Self::Demand(Demand::Bytes(limit)) => traffic::too_many_bytes(run, limit),
-            Self::Demand(Demand::That(check)) => check(&run.look()),
+            Self::Check(Check::AllKnow) => state::missing_update(run).or_else(|| state::invented_update(run)),
+            Self::Check(Check::NothingInvented) => state::invented_update(run),
+            Self::Check(Check::Bytes(limit)) => traffic::too_many_bytes(run, limit),
+            Self::Check(Check::That(check)) => check(&run.look()),
             Self::Average(tolerance) => state::wrong_average(run, tolerance),
             Self::Membership(grace) => state::wrong_member(run, grace),
             Self::MaxLatency(limit) => state::slow_update(run, limit),

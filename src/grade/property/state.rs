@@ -1,7 +1,7 @@
 //! Checks on the nodes' variables. Each returns the first violation.
 
 use crate::grade::explain::{members, query};
-use crate::grade::gap::{Gap, Symptom, time, versioned};
+use crate::grade::gap::{Symptom, Violation, time, versioned};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
 use crate::protocol::{Knowledge, NodeId, Update};
@@ -16,28 +16,28 @@ fn newest(run: &Run) -> Vec<Update> {
     updates
 }
 
-fn lacking(run: &Run, update: Update) -> Option<Gap> {
+fn lacking(run: &Run, update: Update) -> Option<Violation> {
     let look = run.look();
     let node = look.running().find(|node| run.simulation.knowledge(*node, update) == Knowledge::Susceptible)?;
     Some(match look.read(node, "known") {
         Some(Data::Dict(_)) => {
             let (now, entry, written) = (time(run.now()), versioned(update), time(run.monitor().writes[&update]));
             let says = format!("At {now}, node {node} is missing {entry}, written at {written}.");
-            Gap { news: Some(update), ..Gap::new(node, says) }.with_symptom(Symptom::Missing)
+            Violation { news: Some(update), ..Violation::new(node, says) }.with_symptom(Symptom::Missing)
         }
         _ => undefined(node, "known", "a global dict named known that maps keys to numbers"),
     })
 }
 
-fn undefined(node: NodeId, variable: &'static str, needed: &str) -> Gap {
-    Gap::new(node, format!("Node {node} needs {needed}.")).with_symptom(Symptom::Undefined(variable))
+fn undefined(node: NodeId, variable: &'static str, needed: &str) -> Violation {
+    Violation::new(node, format!("Node {node} needs {needed}.")).with_symptom(Symptom::Undefined(variable))
 }
 
-pub fn missing_update(run: &Run) -> Option<Gap> {
+pub fn missing_update(run: &Run) -> Option<Violation> {
     newest(run).into_iter().find_map(|update| lacking(run, update))
 }
 
-pub fn invented_update(run: &Run) -> Option<Gap> {
+pub fn invented_update(run: &Run) -> Option<Violation> {
     let (look, written) = (run.look(), newest(run));
     look.running().find_map(|node| {
         let mut invented = None;
@@ -53,20 +53,20 @@ pub fn invented_update(run: &Run) -> Option<Gap> {
 }
 
 /// Reports an entry that no client wrote. Blames the first node that stored it, if that was recorded.
-fn invention(run: &Run, node: NodeId, key: &str, version: i64) -> Gap {
+fn invention(run: &Run, node: NodeId, key: &str, version: i64) -> Violation {
     let (monitor, focus) = (run.monitor(), Focus::change("known", Some(key.into())));
     let says = format!("Node {node} has {} = {version} in known, which no client wrote.", one_line(key));
     match monitor.changes.iter().find(|change| Some(change.entry) == news(key, version)) {
         Some(first) => {
             let says = format!("{says} Node {} stored that value first, at {}.", first.node, time(first.at));
-            Gap::new(node, says).blaming_call(query(&monitor.call(first.call), focus))
+            Violation::new(node, says).blaming_call(query(&monitor.call(first.call), focus))
         }
-        None => Gap::new(node, says).blaming(node, run.now(), focus),
+        None => Violation::new(node, says).blaming(node, run.now(), focus),
     }
 }
 
 /// Finds an update that took longer than `limit` to reach a node. Checks only nodes that were up since the write.
-pub fn slow_update(run: &Run, limit: Duration) -> Option<Gap> {
+pub fn slow_update(run: &Run, limit: Duration) -> Option<Violation> {
     let (look, monitor) = (run.look(), run.monitor());
     let mut due = monitor.writes.iter().filter(|(_, written)| **written + limit <= run.now());
     due.find_map(|(&update, &written)| {
@@ -82,11 +82,13 @@ pub fn slow_update(run: &Run, limit: Duration) -> Option<Gap> {
             time(written),
             limit.micros() / 1_000
         );
-        Some(Gap { news: Some(update), ..Gap::new(node, says) }.with_symptom(Symptom::Late(written + limit)))
+        Some(
+            Violation { news: Some(update), ..Violation::new(node, says) }.with_symptom(Symptom::Late(written + limit)),
+        )
     })
 }
 
-pub fn wrong_average(run: &Run, tolerance: f64) -> Option<Gap> {
+pub fn wrong_average(run: &Run, tolerance: f64) -> Option<Violation> {
     let look = run.look();
     let mean = look.nodes().map(|node| run.program().id(node)).sum::<i64>() as f64 / look.nodes().count() as f64;
     look.running().find_map(|node| {
@@ -98,17 +100,17 @@ pub fn wrong_average(run: &Run, tolerance: f64) -> Option<Gap> {
         let is_close = (estimate - mean).abs() <= mean * tolerance;
         let says =
             || format!("At {}, node {node} estimates {estimate:.2}, but the average is {mean:.2}.", time(run.now()));
-        (!is_close).then(|| Gap::new(node, says()).with_symptom(Symptom::Average))
+        (!is_close).then(|| Violation::new(node, says()).with_symptom(Symptom::Average))
     })
 }
 
-pub fn wrong_member(run: &Run, grace: Duration) -> Option<Gap> {
+pub fn wrong_member(run: &Run, grace: Duration) -> Option<Violation> {
     let look = run.look();
     let ids: Vec<_> = look.nodes().map(|node| Data::Int(run.program().id(node))).collect();
     let is_settled = |since: Instant| since + grace <= run.now();
     let now = || time(run.now());
     look.running().filter(|node| is_settled(run.uptime(*node).started)).find_map(|node| {
-        let wrong_list = |says| Gap::new(node, says).blaming(node, run.now(), Focus::change("alive", None));
+        let wrong_list = |says| Violation::new(node, says).blaming(node, run.now(), Focus::change("alive", None));
         let Some(alive) = look.read(node, "alive").as_ref().and_then(members) else {
             return Some(undefined(node, "alive", "a global list named alive"));
         };

@@ -1,7 +1,7 @@
 //! Checks on the messages that the nodes have sent. Each returns the first violation.
 
 use crate::grade::explain::{heaviest, query, sending};
-use crate::grade::gap::{Gap, Symptom, time, versioned};
+use crate::grade::gap::{Symptom, Violation, time, versioned};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
 use crate::protocol::NodeId;
@@ -12,18 +12,18 @@ use crate::time::{Duration, Instant};
 const CHECKSUM_HINT: &str = "Send less while nodes agree: comparing checksum(known) takes only a few bytes.";
 
 /// Creates a violation that blames the call that sent `message`.
-fn by_message(run: &Run, message: &Sent, says: String) -> Gap {
-    Gap::at(message.from, says, message.at).blaming_call(sending(&run.monitor(), message))
+fn by_message(run: &Run, message: &Sent, says: String) -> Violation {
+    Violation::at(message.from, says, message.at).blaming_call(sending(&run.monitor(), message))
 }
 
 /// Creates a violation for all traffic from `since` on. Blames the handler whose messages `cost` the most.
-fn by_all(run: &Run, since: Instant, cost: fn(&Sent) -> u64, says: String) -> Gap {
+fn by_all(run: &Run, since: Instant, cost: fn(&Sent) -> u64, says: String) -> Violation {
     let monitor = run.monitor();
     let call = heaviest(&monitor, monitor.sent_since(since), cost).map(|message| sending(&monitor, message));
-    Gap::new(NodeId::NOBODY, says).blaming_call(call)
+    Violation::new(NodeId::NOBODY, says).blaming_call(call)
 }
 
-pub fn too_many_bytes(run: &Run, limit: u64) -> Option<Gap> {
+pub fn too_many_bytes(run: &Run, limit: u64) -> Option<Violation> {
     let bytes = run.simulation.tally().bytes / u64::from(run.simulation.settings().nodes);
     (bytes > limit).then(|| {
         let fact = format!(
@@ -34,7 +34,7 @@ pub fn too_many_bytes(run: &Run, limit: u64) -> Option<Gap> {
     })
 }
 
-pub fn large_messages(run: &Run, period: Duration, limit: u64) -> Option<Gap> {
+pub fn large_messages(run: &Run, period: Duration, limit: u64) -> Option<Violation> {
     let (monitor, since) = (run.monitor(), Instant::from_micros(run.now().micros().saturating_sub(period.micros())));
     let recent = monitor.sent_since(since);
     let mean = recent.iter().map(|sent| u64::from(sent.payload)).sum::<u64>().checked_div(recent.len() as u64)?;
@@ -43,20 +43,20 @@ pub fn large_messages(run: &Run, period: Duration, limit: u64) -> Option<Gap> {
     (mean > limit).then(|| by_all(run, since, |sent| sent.payload.into(), format!("{fact} {CHECKSUM_HINT}")))
 }
 
-pub fn too_many_messages(run: &Run, limit: u64) -> Option<Gap> {
+pub fn too_many_messages(run: &Run, limit: u64) -> Option<Violation> {
     let per_write = run.simulation.tally().sent / run.monitor().writes.len().max(1) as u64;
     let says = || format!("The nodes sent {per_write} messages per write; they must send fewer than {limit}.");
     (per_write >= limit).then(|| by_all(run, Instant::ZERO, |_| 1, says()))
 }
 
-pub fn oversized_message(run: &Run, limit: u64) -> Option<Gap> {
+pub fn oversized_message(run: &Run, limit: u64) -> Option<Violation> {
     let message @ Sent { at, from, payload, .. } =
         *run.monitor().sent.iter().find(|sent| u64::from(sent.payload) > limit)?;
     let says = format!("At {}, node {from} sent a message of {payload} bytes; the limit is {limit}.", time(at));
     Some(by_message(run, &message, says))
 }
 
-pub fn late_message(run: &Run, period: Duration) -> Option<Gap> {
+pub fn late_message(run: &Run, period: Duration) -> Option<Violation> {
     let deadline = Instant::from_micros(run.now().micros().saturating_sub(period.micros()));
     let message @ Sent { at, from, to, .. } = *run.monitor().sent.iter().find(|sent| sent.at >= deadline)?;
     let says = format!(
@@ -67,7 +67,7 @@ pub fn late_message(run: &Run, period: Duration) -> Option<Gap> {
     Some(by_message(run, &message, says).with_symptom(Symptom::Repeated(message)))
 }
 
-pub fn shortcut(run: &Run) -> Option<Gap> {
+pub fn shortcut(run: &Run) -> Option<Violation> {
     let knows = |node, other| run.simulation.topology().neighbours(node).any(|neighbor| neighbor == other);
     let is_shortcut = |sent: &&Sent| !knows(sent.from, sent.to) && !knows(sent.to, sent.from);
     let message @ Sent { at, from, to, .. } = *run.monitor().sent.iter().find(is_shortcut)?;
@@ -76,7 +76,7 @@ pub fn shortcut(run: &Run) -> Option<Gap> {
 }
 
 /// Finds an update that was sent without an open request. Any message without an update counts as a request.
-pub fn unrequested_update(run: &Run) -> Option<Gap> {
+pub fn unrequested_update(run: &Run) -> Option<Violation> {
     let (monitor, nodes) = (run.monitor(), run.simulation.settings().nodes as usize);
     let pair = |requester: NodeId, responder: NodeId| requester.index() * nodes + responder.index();
     let mut open_requests = vec![0_u32; nodes * nodes];
@@ -99,16 +99,16 @@ pub fn unrequested_update(run: &Run) -> Option<Gap> {
 
 /// Finds a node that learned an update before any of its requests was delivered. This catches a push in a message
 /// format that the grader cannot read.
-pub fn learned_without_asking(run: &Run) -> Option<Gap> {
+pub fn learned_without_asking(run: &Run) -> Option<Violation> {
     let first_request = earliest(run, run.monitor().delivered().map(|(at, sent)| (sent.from, at)));
     let Change { at, node, entry, call, .. } = learned_before(run, &first_request)?;
     let says =
         format!("At {}, node {node} learned {} before any of its requests had arrived.", time(at), versioned(entry));
     let call = query(&run.monitor().call(call), Focus::change("known", Some(key(entry.subject))));
-    Some(Gap::at(node, says, at).blaming_call(call))
+    Some(Violation::at(node, says, at).blaming_call(call))
 }
 
-pub fn stale_rumor(run: &Run, times: u64) -> Option<Gap> {
+pub fn stale_rumor(run: &Run, times: u64) -> Option<Violation> {
     let monitor = run.monitor();
     let informed = earliest(run, monitor.changes.iter().map(|change| (change.node, change.at)));
     let recognized = monitor.delivered().filter(|(_, sent)| sent.has_update).map(|(at, sent)| (sent.to, at));

@@ -1,6 +1,6 @@
 //! Describes Merkle trees, and the hashes that replicas exchange, for drawing.
 
-use super::{MerkleTree, Shown};
+use super::{MerkleTree, SentHashes};
 use crate::report::{Card, Item, Merkle, MerkleEntry, MerkleStep, Row, short_hash};
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ impl MerkleTree {
     }
 }
 
-impl Shown {
+impl SentHashes {
     /// Returns the root hash if this message carries it, or `None` if it carries the hashes of a lower level.
     pub(crate) fn root_hash(&self) -> Option<u64> {
         self.hashes.first().copied().filter(|_| self.is_root())

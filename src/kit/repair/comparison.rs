@@ -5,7 +5,7 @@ use super::{Digest, Direction, Exchange, Message, versions};
 use crate::ids::Update;
 use crate::kit::cards;
 use crate::kit::content::Payload;
-use crate::kit::table::{Table, Told};
+use crate::kit::table::{Table, UpdateEntry};
 use crate::report::{Comparison, Difference, ExchangeContent, ExchangeStep};
 
 impl Exchange {
@@ -16,11 +16,11 @@ impl Exchange {
             Message::State(_) | Message::Swap(_) => ExchangeContent::State,
             Message::Ask => ExchangeContent::Request,
             Message::Digest(_) => ExchangeContent::Versions,
-            Message::Deltas(deltas) if deltas.told.is_empty() => ExchangeContent::Versions,
+            Message::Deltas(deltas) if deltas.entry.is_empty() => ExchangeContent::Versions,
             Message::Rest(_) | Message::Deltas(_) => ExchangeContent::Updates,
             Message::Hashes(_) => ExchangeContent::Hashes,
         };
-        let updates = message.updates().iter().map(|told| told.update).collect();
+        let updates = message.updates().iter().map(|entry| entry.update).collect();
         let comparison = receiver.and_then(|table| self.comparison(message, table));
         ExchangeStep { content, updates, comparison }
     }
@@ -29,8 +29,8 @@ impl Exchange {
         match message {
             // `Rest` holds the sender's whole state only in reply to `Ask`. The engine ignores this comparison for any
             // other `Rest`.
-            Message::State(told) | Message::Rest(told) => Some(self.compare_entries(told, table, Direction::Push)),
-            Message::Swap(told) => Some(self.compare_entries(told, table, Direction::PushPull)),
+            Message::State(entry) | Message::Rest(entry) => Some(self.compare_entries(entry, table, Direction::Push)),
+            Message::Swap(entry) => Some(self.compare_entries(entry, table, Direction::PushPull)),
             Message::Digest(digest) if digest.scope != Scope::Listed => Some(self.compare_digest(digest, table)),
             Message::Hashes(hashes) => {
                 let theirs = hashes.shown.root_hash()?;
@@ -44,20 +44,20 @@ impl Exchange {
 
     fn compare_entries<T: Copy, V: Payload>(
         &self,
-        told: &[Told<V>],
+        entry: &[UpdateEntry<V>],
         table: &Table<T, V>,
         direction: Direction,
     ) -> Comparison {
-        let theirs = versions(told.iter().map(|told| told.update), self.keys);
+        let theirs = versions(entry.iter().map(|entry| entry.update), self.keys);
         let mut mine = versions(table.all(None).map(|row| row.update), self.keys);
-        let is_complete = told.len() < self.budget;
+        let is_complete = entry.len() < self.budget;
         if !is_complete {
             // The message is full, so the sender may have more keys. Compare only those that it lists.
             mine.retain(|key, _| theirs.contains_key(key));
         }
-        let mut contents = told.iter().map(|told| &told.says).chain(table.all(None).map(|row| &row.says));
+        let mut contents = entry.iter().map(|entry| &entry.payload).chain(table.all(None).map(|row| &row.payload));
         let merges = is_complete && contents.any(|content| content.merged().is_some());
-        let merged = merges.then(|| [cards::updates(told, self.keys), cards::table(table, self.keys)]);
+        let merged = merges.then(|| [cards::updates(entry, self.keys), cards::table(table, self.keys)]);
         Comparison::Entries { differences: differences(&theirs, &mine, direction), is_complete, merged }
     }
 

@@ -3,8 +3,8 @@
 use super::{Direction, Exchange};
 use crate::ids::{NodeId, Update};
 use crate::kit::content::Payload;
-use crate::kit::merkle_tree::{INDEX_BYTES, Shown};
-use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Told, Updates};
+use crate::kit::merkle_tree::{INDEX_BYTES, SentHashes};
+use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, UpdateEntry, Updates};
 use crate::protocol::{MessageKind, Shape};
 use crate::time::Instant;
 use serde::{Deserialize, Serialize};
@@ -57,14 +57,14 @@ pub(super) enum Scope {
 /// Updates, and a digest of what the sender wants in return.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Deltas<V> {
-    pub(super) told: Updates<V>,
+    pub(super) entry: Updates<V>,
     pub(super) wants: Digest,
 }
 
 /// Hashes from one level of a Merkle tree.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hashes {
-    pub(super) shown: Shown,
+    pub(super) shown: SentHashes,
     /// The direction of the exchange, from the sender's point of view.
     pub(super) direction: Direction,
 }
@@ -85,10 +85,10 @@ pub const MESSAGES: [MessageKind; 4] = [
 
 impl<V> Message<V> {
     /// Returns the updates that this message carries.
-    pub fn updates(&self) -> &[Told<V>] {
+    pub fn updates(&self) -> &[UpdateEntry<V>] {
         match self {
             Self::State(updates) | Self::Swap(updates) | Self::Rest(updates) => updates,
-            Self::Deltas(deltas) => &deltas.told,
+            Self::Deltas(deltas) => &deltas.entry,
             Self::Ask | Self::Digest(_) | Self::Hashes(_) => &[],
         }
     }
@@ -98,24 +98,25 @@ impl<V> Message<V> {
     where
         V: Payload,
     {
-        Self::State(updates.into_iter().map(|update| Told { update, says: V::plain(Instant::ZERO) }).collect())
+        Self::State(
+            updates.into_iter().map(|update| UpdateEntry { update, payload: V::plain(Instant::ZERO) }).collect(),
+        )
     }
 
     /// Returns a corrupted copy, with one bit flipped in each update's version.
     ///
     /// Returns `None` for the variants that never carry updates.
-    #[doc(alias = "corrupted")]
-    pub fn poisoned(&self) -> Option<Self>
+    pub fn corrupted(&self) -> Option<Self>
     where
         V: Payload,
     {
-        let updates = || self.updates().iter().map(Told::poisoned).collect();
+        let updates = || self.updates().iter().map(UpdateEntry::corrupted).collect();
         match self {
             Self::State(_) => Some(Self::State(updates())),
             Self::Swap(_) => Some(Self::Swap(updates())),
             Self::Rest(_) => Some(Self::Rest(updates())),
             Self::Deltas(deltas) => {
-                Some(Self::Deltas(Rc::new(Deltas { told: updates(), wants: deltas.wants.clone() })))
+                Some(Self::Deltas(Rc::new(Deltas { entry: updates(), wants: deltas.wants.clone() })))
             }
             Self::Ask | Self::Digest(_) | Self::Hashes(_) => None,
         }
@@ -134,7 +135,7 @@ impl<V> Message<V> {
     /// Returns the index of this message's kind in [`MESSAGES`].
     pub fn kind(&self) -> u8 {
         match self {
-            Self::Deltas(deltas) if deltas.told.is_empty() => 2,
+            Self::Deltas(deltas) if deltas.entry.is_empty() => 2,
             Self::State(_) | Self::Swap(_) | Self::Rest(_) | Self::Deltas(_) => 0,
             Self::Ask => 1,
             Self::Digest(_) => 2,
@@ -151,10 +152,10 @@ impl Exchange {
             let buckets = if let Scope::Buckets(buckets) = &digest.scope { buckets.len() } else { 0 };
             digest.versions.len() as u32 * (NAME_BYTES + key) + (buckets * INDEX_BYTES) as u32
         };
-        let told = message.updates().iter().map(|told| {
+        let entry = message.updates().iter().map(|entry| {
             let key = if self.keys == Keys::ONE { 0 } else { KEY_BYTES };
             let time = if self.order.is_precise() { TIME_BYTES } else { 0 };
-            NAME_BYTES + key + time + self.value_bytes + told.says.bytes()
+            NAME_BYTES + key + time + self.value_bytes + entry.payload.bytes()
         });
         let asked = match message {
             Message::Digest(names) => digest(names),
@@ -162,6 +163,6 @@ impl Exchange {
             Message::Hashes(hashes) => hashes.shown.bytes(),
             _ => 0,
         };
-        HEADER_BYTES + asked + told.sum::<u32>()
+        HEADER_BYTES + asked + entry.sum::<u32>()
     }
 }

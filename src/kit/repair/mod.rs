@@ -31,7 +31,7 @@ pub use knobs::{BUDGET, COMPARE, INTERVAL, MERKLE_DEPTH, MERKLE_FANOUT, MODE, OR
 pub use message::{Deltas, Digest, Hashes, MESSAGES, Message};
 
 use super::content::Payload;
-use super::merkle_tree::{Finding, MOST_BUCKETS, MerkleTree, bucket_of};
+use super::merkle_tree::{Finding, MAX_BUCKETS, MerkleTree, bucket_of};
 use super::ranking::in_order;
 use super::table::{Keys, Row, Table, Updates};
 use crate::dice::Dice;
@@ -44,8 +44,7 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The maximum number of keys per writer.
-#[doc(alias = "MAX_KEYS")]
-pub const MOST_KEYS: u64 = 1 << 10;
+pub const MAX_KEYS: u64 = 1 << 10;
 
 /// The direction in which updates flow during an exchange.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,10 +105,10 @@ pub struct Exchange {
 impl Exchange {
     /// Reads the settings from [`COMPARE`] to [`MERKLE_DEPTH`], and the direction from the setting named by `mode`.
     ///
-    /// Returns an error if the Merkle tree would have more than [`MOST_BUCKETS`] buckets.
+    /// Returns an error if the Merkle tree would have more than [`MAX_BUCKETS`] buckets.
     pub fn new(settings: &Settings, mode: &str, keys: Keys) -> Result<Self, Problem> {
         let (fanout, depth) = (settings.int(MERKLE_FANOUT.name), settings.int(MERKLE_DEPTH.name));
-        if u64::from(fanout).saturating_pow(depth) > MOST_BUCKETS {
+        if u64::from(fanout).saturating_pow(depth) > MAX_BUCKETS {
             let message = format!("Merkle branching to the power of depth must be at most 2^20, not {fanout}^{depth}.");
             return Err(Problem::new(MERKLE_FANOUT.name, message));
         }
@@ -136,25 +135,23 @@ impl Exchange {
     pub fn open<T: Copy, V: Payload>(
         &self,
         table: &Table<T, V>,
-        frozen_round: Option<u32>,
+        sync_round: Option<u32>,
         dice: &mut Dice,
     ) -> Message<V> {
         let direction = self.direction;
         match (self.compare, direction) {
-            (Compare::Full, Direction::Push) => {
-                Message::State(self.random_within_budget(table.all(frozen_round), dice))
-            }
+            (Compare::Full, Direction::Push) => Message::State(self.random_within_budget(table.all(sync_round), dice)),
             (Compare::Full, Direction::Pull) => Message::Ask,
             (Compare::Full, Direction::PushPull) => {
-                Message::Swap(self.random_within_budget(table.all(frozen_round), dice))
+                Message::Swap(self.random_within_budget(table.all(sync_round), dice))
             }
             (Compare::Versions, _) => {
                 let grain = if self.order.is_precise() { self.keys } else { Keys::ONE };
-                let versions = versions(table.all(frozen_round).map(|row| row.update), grain);
+                let versions = versions(table.all(sync_round).map(|row| row.update), grain);
                 Message::Digest(Rc::new(Digest { versions, scope: Scope::Everything, direction, grain }))
             }
             (Compare::Merkle, _) => {
-                let shown = self.tree(table.all(frozen_round)).show();
+                let shown = self.tree(table.all(sync_round)).show();
                 Message::Hashes(Rc::new(Hashes { shown, direction }))
             }
         }
@@ -165,15 +162,15 @@ impl Exchange {
         &self,
         table: &Table<T, V>,
         message: &Message<V>,
-        frozen_round: Option<u32>,
+        sync_round: Option<u32>,
         dice: &mut Dice,
     ) -> Option<Message<V>> {
-        let rows = table.all(frozen_round);
+        let rows = table.all(sync_round);
         match message {
             Message::State(_) | Message::Rest(_) => None,
             Message::Ask => rest(self.random_within_budget(rows, dice)),
             Message::Swap(shown) => {
-                let shown = versions(shown.iter().map(|told| told.update), self.keys);
+                let shown = versions(shown.iter().map(|entry| entry.update), self.keys);
                 rest(self.random_within_budget(rows.filter(|row| is_newer(row, &shown, self.keys)), dice))
             }
             Message::Digest(digest) => self.compare_versions(rows, digest, dice),
@@ -195,9 +192,9 @@ impl Exchange {
         let in_scope = |row: &&'a Row<T, V>| match &digest.scope {
             Scope::Everything => true,
             Scope::Buckets(buckets) => buckets.binary_search(&self.bucket(row)).is_ok(),
-            Scope::Listed => theirs.contains_key(&place(row.update, grain)),
+            Scope::Listed => theirs.contains_key(&key_of(row.update, grain)),
         };
-        let told = match digest.direction {
+        let entry = match digest.direction {
             Direction::Push => Updates::None,
             _ => {
                 self.first_within_budget(rows.clone().filter(in_scope).filter(|row| is_newer(row, theirs, grain)), dice)
@@ -207,16 +204,15 @@ impl Exchange {
             Direction::Pull => Versions::new(),
             _ => {
                 let mine = versions(rows.map(|row| row.update), grain);
-                let held =
-                    theirs.iter().map(|(place, version)| (*place, mine.get(place).copied().unwrap_or(0), *version));
-                held.filter(|(_, mine, theirs)| mine < theirs).map(|(place, mine, _)| (place, mine)).collect()
+                let held = theirs.iter().map(|(key, version)| (*key, mine.get(key).copied().unwrap_or(0), *version));
+                held.filter(|(_, mine, theirs)| mine < theirs).map(|(key, mine, _)| (key, mine)).collect()
             }
         };
         if wants.is_empty() {
-            return rest(told);
+            return rest(entry);
         }
         let wants = Digest { versions: wants, scope: Scope::Listed, direction: Direction::Pull, grain };
-        Some(Message::Deltas(Rc::new(Deltas { told, wants })))
+        Some(Message::Deltas(Rc::new(Deltas { entry, wants })))
     }
 
     /// Compares Merkle hashes. Replies with the next level below those that differ or, at the leaves, with a digest of
@@ -242,17 +238,18 @@ impl Exchange {
     pub fn is_plausible<V: Payload>(&self, message: &Message<V>, nodes: u32) -> bool {
         let is_digest = |digest: &Digest| {
             let exists = |((node, key), version): (&(NodeId, u32), &u32)| {
-                node.number() <= nodes && u64::from(*key) < MOST_KEYS && *version < Update::POISON
+                node.number() <= nodes && u64::from(*key) < MAX_KEYS && *version < Update::CORRUPT_BIT
             };
-            (1..=MOST_KEYS).contains(&u64::from(digest.grain.0)) && digest.versions.iter().all(exists)
+            (1..=MAX_KEYS).contains(&u64::from(digest.grain.0)) && digest.versions.iter().all(exists)
         };
-        let told = message.updates().iter().all(|told| told.update.is_plausible(nodes));
-        told && match message {
-            Message::Digest(digest) => is_digest(digest),
-            Message::Deltas(deltas) => is_digest(&deltas.wants),
-            Message::Hashes(hashes) => hashes.shown.is_plausible(self.fanout, self.depth),
-            _ => true,
-        }
+        let entry = message.updates().iter().all(|entry| entry.update.is_plausible(nodes));
+        entry
+            && match message {
+                Message::Digest(digest) => is_digest(digest),
+                Message::Deltas(deltas) => is_digest(&deltas.wants),
+                Message::Hashes(hashes) => hashes.shown.is_plausible(self.fanout, self.depth),
+                _ => true,
+            }
     }
 
     fn tree<'a, T: Copy + 'a, V: Payload>(&self, rows: impl Iterator<Item = &'a Row<T, V>>) -> MerkleTree {
@@ -264,7 +261,7 @@ impl Exchange {
         bucket_of(self.key(row), self.fanout.pow(self.depth))
     }
 
-    /// Packs a row's writer (20 bits) and key (10 bits, see [`MOST_KEYS`]) into one Merkle tree key.
+    /// Packs a row's writer (20 bits) and key (10 bits, see [`MAX_KEYS`]) into one Merkle tree key.
     fn key<T: Copy, V: Payload>(&self, row: &Row<T, V>) -> u32 {
         row.update.subject.number() << 10 | self.keys.slot(row.update.version)
     }
@@ -290,7 +287,7 @@ impl Exchange {
         dice: &mut Dice,
     ) -> Updates<V> {
         if self.budget == usize::MAX {
-            return rows.map(Row::told).collect();
+            return rows.map(Row::entry).collect();
         }
         self.cut(rows.map(|row| vec![row]).collect(), Order::ScuttleBreadth, dice)
     }
@@ -298,10 +295,10 @@ impl Exchange {
     fn cut<T: Copy, V: Payload>(&self, missing: Vec<Vec<&Row<T, V>>>, order: Order, dice: &mut Dice) -> Updates<V> {
         let first = match self.budget {
             usize::MAX => missing.concat(),
-            budget => order.first(missing, budget, |row| row.says.written(), dice),
+            budget => order.first(missing, budget, |row| row.payload.written(), dice),
         };
         let by_name = |row: &&Row<T, V>| u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version);
-        in_order(first, by_name).into_iter().map(Row::told).collect()
+        in_order(first, by_name).into_iter().map(Row::entry).collect()
     }
 }
 
@@ -320,7 +317,7 @@ fn order(settings: &Settings) -> Order {
 }
 
 /// Returns the writer and the key index of `update`, which together identify its entry in a [`Versions`] map.
-fn place(update: Update, grain: Keys) -> (NodeId, u32) {
+fn key_of(update: Update, grain: Keys) -> (NodeId, u32) {
     (update.subject, grain.slot(update.version))
 }
 
@@ -328,16 +325,16 @@ fn place(update: Update, grain: Keys) -> (NodeId, u32) {
 fn versions(updates: impl Iterator<Item = Update>, grain: Keys) -> Versions {
     let mut versions = Versions::new();
     for update in updates {
-        let newest = versions.entry(place(update, grain)).or_insert(0);
+        let newest = versions.entry(key_of(update, grain)).or_insert(0);
         *newest = update.version.max(*newest);
     }
     versions
 }
 
 fn is_newer<T, V>(row: &Row<T, V>, theirs: &Versions, grain: Keys) -> bool {
-    theirs.get(&place(row.update, grain)).is_none_or(|version| *version < row.update.version)
+    theirs.get(&key_of(row.update, grain)).is_none_or(|version| *version < row.update.version)
 }
 
-fn rest<V>(told: Updates<V>) -> Option<Message<V>> {
-    (!told.is_empty()).then_some(Message::Rest(told))
+fn rest<V>(entry: Updates<V>) -> Option<Message<V>> {
+    (!entry.is_empty()).then_some(Message::Rest(entry))
 }

@@ -27,7 +27,7 @@ impl Exchange {
         let entries = table.all(None).map(|row| MerkleEntry {
             leaf: self.bucket(row),
             rows: vec![Row::update_in(row.update, self.keys.slot(row.update.version))],
-            bytes: self.bytes(&Message::Rest(std::iter::once(row.told()).collect())) - HEADER_BYTES,
+            bytes: self.bytes(&Message::Rest(std::iter::once(row.entry()).collect())) - HEADER_BYTES,
         });
         (self.compare == Compare::Merkle).then(|| self.tree(table.all(None)).report(0, entries.collect()))
     }

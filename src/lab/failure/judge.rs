@@ -78,7 +78,7 @@ fn overwrite(run: &dyn Trial, steps: &[Step], missed: usize, items: u32) -> Opti
 /// declaration may refer to their previous process.
 fn false_death(run: &mut dyn Trial, end: Instant) -> Result<Option<Violation>, Problem> {
     let mut verdicts = 0;
-    while run.happen(end) {
+    while run.run_next(end) {
         let detection = &run.tally().detection;
         if run.tally().events >= MAX_EVENTS {
             return Err(too_costly());

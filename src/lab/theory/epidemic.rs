@@ -9,8 +9,7 @@ use super::{Clock, Contacts, Mode, NoTheory, Setting, Stop, possible, require_im
 
 /// The trajectory of an epidemic that starts with one infective node.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(alias = "trajectory")]
-pub struct Course {
+pub struct Trajectory {
     pub points: Vec<Stage>,
     /// The fraction of nodes that never get the update.
     pub residue: f64,
@@ -37,7 +36,7 @@ const MAX_STAGES: u32 = 64;
 const MAX_POINTS: usize = 20_000;
 
 /// Integrates the equations until fewer than 0.01 nodes are expected to be susceptible, or to be infective.
-pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
+pub fn course(setting: &Setting) -> Result<Trajectory, NoTheory> {
     let equations = Equations::new(setting)?;
     let step = STEP / f64::from(setting.fanout);
     let still = 0.01 / f64::from(setting.nodes);
@@ -54,7 +53,7 @@ pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
         }
         _ => "The SIR epidemic model: ds/dt = -b s i, and spreading nodes recover according to the stop rule.",
     };
-    Ok(Course { points, residue: residue(setting)?, basis })
+    Ok(Trajectory { points, residue: residue(setting)?, basis })
 }
 
 /// The fraction of susceptible nodes, followed by the fraction of infective nodes at each stop counter value.

@@ -31,7 +31,7 @@ use contacts::Contacts;
 pub use expected::{Expected, Quantity, expected};
 use std::fmt;
 
-/// The largest cluster for which [`completion_odds`] is computed. This size takes 0.2 s in a native build.
+/// The largest cluster for which [`completion_distribution`] is computed. This size takes 0.2 s in a native build.
 const LARGEST_EXACT: u32 = 1_024;
 
 /// The largest mean latency, as a fraction of the interval, for which the zero-latency models apply. Every hop adds the
@@ -156,7 +156,7 @@ pub fn predict(setting: &Setting) -> Result<Forecast, NoTheory> {
 /// Returns the exact mean and standard deviation of the rounds or intervals until all nodes are informed.
 pub fn completion(setting: &Setting) -> Result<Spread, NoTheory> {
     match setting.clock {
-        Clock::Rounds => Ok(laws::spread(&completion_odds(setting)?)),
+        Clock::Rounds => Ok(laws::spread(&completion_distribution(setting)?)),
         _ => {
             let contacts = spreading_contacts(setting)?;
             if contacts.fanout > 1 {
@@ -179,8 +179,7 @@ pub fn after_round(setting: &Setting, informed: f64) -> Result<f64, NoTheory> {
 
 /// Returns the exact probability that the last node is informed in round 0, 1, and so on. Supports only synchronous
 /// rounds and up to 1,024 nodes. The cost is cubic in the number of nodes.
-#[doc(alias = "completion distribution")]
-pub fn completion_odds(setting: &Setting) -> Result<Vec<f64>, NoTheory> {
+pub fn completion_distribution(setting: &Setting) -> Result<Vec<f64>, NoTheory> {
     let contacts = spreading_contacts(setting)?;
     if setting.clock != Clock::Rounds {
         return Err(NoTheory::RandomPhases);

@@ -109,7 +109,7 @@ fn spread(measure: Measure, span: Span, why_none_missed: Option<Reason>, run: &d
         return Next::Event(span.deadline);
     }
     let tally = run.tally();
-    let updates = || tally.updates().iter().filter(|entry| entry.born >= span.from && !entry.forgotten);
+    let updates = || tally.updates().iter().filter(|entry| entry.written_at >= span.from && !entry.forgotten);
     let complete = updates().map(|entry| entry.complete).max().filter(|at| *at != Instant::NEVER);
     let rarest = || updates().min_by_key(|entry| entry.knowing);
     let end = if updates().all(|entry| entry.complete != Instant::NEVER) {
@@ -144,7 +144,7 @@ fn lost_writes(span: Span, run: &dyn Trial) -> Next {
         Next::Done(missed) if missed.value.is_some() => {}
         pending_or_empty => return pending_or_empty,
     }
-    let writes = Vec::from_iter(run.tally().updates().iter().filter(|entry| entry.born >= span.from));
+    let writes = Vec::from_iter(run.tally().updates().iter().filter(|entry| entry.written_at >= span.from));
     let mut lost = 0;
     for write in &writes {
         let receivers = run.nodes().filter(|node| run.is_up(*node) && run.knows(*node, write.update));
@@ -226,12 +226,12 @@ fn believed_dead(span: Span, is_lossless: bool) -> Meter {
         let Some(census) = run.census() else { return Next::Done(Measured::none(Reason::Unsupported)) };
         let (nodes, accused) = (run.settings().nodes, run.tally().detection.accused());
         never_knew.resize(nodes as usize, u32::MAX);
-        for (node, opinion) in run.nodes().zip(census.opinions()).filter(|(node, _)| run.is_up(*node)) {
-            let unaware = opinion.of(Belief::Unknown).saturating_sub(nodes - run.tally().up);
+        for (node, status_counts) in run.nodes().zip(census.by_member()).filter(|(node, _)| run.is_up(*node)) {
+            let unaware = status_counts.of(Belief::Unknown).saturating_sub(nodes - run.tally().up);
             let fewest = &mut never_knew[node.index()];
             *fewest = unaware.min(*fewest);
             let forgot = if accused.contains(&node) { unaware - *fewest } else { 0 };
-            wrong += u64::from(opinion.of(Belief::Dead) + forgot);
+            wrong += u64::from(status_counts.of(Belief::Dead) + forgot);
         }
         pairs += u64::from(run.tally().up) * u64::from(run.tally().up.saturating_sub(1));
         samples += 1;

@@ -119,14 +119,14 @@ impl Model {
 
     /// Returns whether a command is a client's read or write.
     pub(super) fn is_request(&self, command: &Command) -> bool {
-        let Command::Own(own) = command else { return false };
-        self.clients.is_some_and(|clients| clients.read == own.deed || clients.is_write(&own.deed))
+        let Command::Custom(custom) = command else { return false };
+        self.clients.is_some_and(|clients| clients.read == custom.deed || clients.is_write(&custom.deed))
     }
 
     /// Returns whether any command is a client's read.
     pub(super) fn has_reads(&self) -> bool {
         self.commands.iter().any(|timed| match &timed.command {
-            Command::Own(own) => self.clients.is_some_and(|clients| clients.read == own.deed),
+            Command::Custom(custom) => self.clients.is_some_and(|clients| clients.read == custom.deed),
             _ => false,
         })
     }
@@ -190,7 +190,7 @@ impl Model {
     pub(super) fn times_of(&self, action: Action) -> Vec<Instant> {
         let performs = |command: &Command| match (action, command) {
             (Action::Inject | Action::Average, Command::Inject(..)) | (Action::Crash, Command::Kill(_)) => true,
-            (Action::Average, Command::Own(_) | Command::AddNode(_)) => true,
+            (Action::Average, Command::Custom(_) | Command::AddNode(_)) => true,
             (Action::ConcurrentWrites, Command::Inject(..) | Command::Remove(_)) => true,
             (Action::RollingRestart, Command::Rolling(_)) => true,
             (Action::Requests, _) => self.is_request(command),
@@ -208,7 +208,7 @@ impl Model {
     pub(super) fn last_write_or_repair(&self) -> Option<Instant> {
         let times = self.times_when(|command| match command {
             Command::Heal | Command::Restore(_) | Command::Restart(..) | Command::Thaw(_) => true,
-            Command::Own(own) => self.clients.is_some_and(|clients| clients.is_write(&own.deed)),
+            Command::Custom(custom) => self.clients.is_some_and(|clients| clients.is_write(&custom.deed)),
             _ => false,
         });
         times.last().copied()
@@ -256,7 +256,7 @@ impl Model {
 /// A running simulation that a measurement advances and inspects, independent of the protocol's type.
 pub(crate) trait Trial: Cluster {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
-    fn happen(&mut self, until: Instant) -> bool;
+    fn run_next(&mut self, until: Instant) -> bool;
     fn awaits_commands(&self) -> bool;
     fn count_peak_load(&mut self, start: Instant);
     fn retains(&self, node: NodeId, write: Update) -> Option<bool>;
@@ -273,8 +273,8 @@ impl<P: Protocol> Trial for Simulation<P, TrialObserver> {
         self.advance(until, max_events)
     }
 
-    fn happen(&mut self, until: Instant) -> bool {
-        self.happen(until)
+    fn run_next(&mut self, until: Instant) -> bool {
+        self.run_next(until)
     }
 
     fn awaits_commands(&self) -> bool {

@@ -31,7 +31,7 @@ pub fn why_fresh(model: &Model) -> Option<Reason> {
         Command::Clock(..) | Command::Drift(..) | Command::Corrupt(_) => true,
         Command::AddNode(_) | Command::Drop(_) | Command::BlockUdp(_) => true,
         Command::Set(name, _) => !["loss", "latency"].contains(&name.as_str()),
-        Command::Own(_) => !model.is_request(command),
+        Command::Custom(_) => !model.is_request(command),
         _ => false,
     };
     if model.is_sloppy {

@@ -60,7 +60,7 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
     let mut events = None;
     while let Some(due) = pending.iter().map(|one| one.due).min() {
         let is_stepping = pending.iter().any(|one| one.watches_events);
-        let is_due = !(is_stepping && run.happen(due));
+        let is_due = !(is_stepping && run.run_next(due));
         if run.is_exhausted() || is_due && !run.advance(due) {
             break;
         }
@@ -165,9 +165,9 @@ impl Budgeted {
     }
 
     /// Processes the next event or command, if one is due by `until`.
-    fn happen(&mut self, until: Instant) -> bool {
+    fn run_next(&mut self, until: Instant) -> bool {
         let before = self.run.tally().events;
-        let happened = self.run.happen(until);
+        let happened = self.run.run_next(until);
         self.events += self.run.tally().events - before;
         happened
     }

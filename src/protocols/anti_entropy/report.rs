@@ -86,7 +86,7 @@ impl Reporter<Self> for AntiEntropy {
 
     fn retains(&self, node: &Replica, write: Update) -> Option<bool> {
         // A sum does not name its increments, and discards none.
-        if let Some(Merged::Counter(_)) = content::sum(node.table.rows().iter().map(|row| &row.says)) {
+        if let Some(Merged::Counter(_)) = content::sum(node.table.rows().iter().map(|row| &row.payload)) {
             return Some(node.knows(write));
         }
         let card = self.state(node)?;

@@ -71,7 +71,7 @@ impl Cassandra {
             (Phase::Asks(_), []) => {}
             (Phase::Asks(_), _) => return,
             (Phase::Gossips, []) => {
-                (0..node.digests.len()).for_each(|place| self.add_delta(node, ctx, &mut answer, place, 0));
+                (0..node.digests.len()).for_each(|index| self.add_delta(node, ctx, &mut answer, index, 0));
             }
             (Phase::Gossips, _) => {
                 // Count the requests and the states to send first, which is cheaper than growing both lists.
@@ -80,16 +80,16 @@ impl Cassandra {
                 };
                 answer.requests.reserve_exact(count(std::cmp::Ordering::Greater));
                 answer.deltas.reserve_exact(count(std::cmp::Ordering::Less));
-                for (place, (theirs, ours)) in theirs.iter().zip(&node.digests).enumerate() {
+                for (index, (theirs, ours)) in theirs.iter().zip(&node.digests).enumerate() {
                     if theirs == ours || !theirs.is_known() {
                         continue;
                     }
-                    let mut ask = |version| answer.requests.push((NodeId::at(place), Digest { version, ..*theirs }));
+                    let mut ask = |version| answer.requests.push((NodeId::at(index), Digest { version, ..*theirs }));
                     match theirs.generation.cmp(&ours.generation) {
                         std::cmp::Ordering::Greater => ask(0),
-                        std::cmp::Ordering::Less => self.add_delta(node, ctx, &mut answer, place, 0),
+                        std::cmp::Ordering::Less => self.add_delta(node, ctx, &mut answer, index, 0),
                         std::cmp::Ordering::Equal if theirs.version > ours.version => ask(ours.version),
-                        std::cmp::Ordering::Equal => self.add_delta(node, ctx, &mut answer, place, theirs.version),
+                        std::cmp::Ordering::Equal => self.add_delta(node, ctx, &mut answer, index, theirs.version),
                     }
                 }
             }
@@ -102,7 +102,7 @@ impl Cassandra {
     /// it is empty.
     pub fn answer_ack(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, ack: &Answer) {
         if matches!(node.phase, Phase::Asks(_)) {
-            return self.hear_first(node, ctx, from, ack);
+            return self.handle_shadow_reply(node, ctx, from, ack);
         }
         self.take(node, ctx, from, ack);
         let mut answer = Answer { deltas: Vec::with_capacity(ack.requests.len()), ..Answer::default() };
@@ -113,14 +113,14 @@ impl Cassandra {
         ctx.send(from, Message::Ack2(Rc::new(answer)));
     }
 
-    /// Adds the state of the node at index `place` to `answer`, if it is newer than `version` (`examineGossiper`,
+    /// Adds the state of the node at index `index` to `answer`, if it is newer than `version` (`examineGossiper`,
     /// `GossipDigestAckVerbHandler`). `sends_whole_state` affects only the message size.
-    fn add_delta(&self, node: &Node, ctx: &Ctx<'_>, answer: &mut Answer, place: usize, version: u32) {
-        let (digest, peer) = (node.digests[place], node.peers[place]);
+    fn add_delta(&self, node: &Node, ctx: &Ctx<'_>, answer: &mut Answer, index: usize, version: u32) {
+        let (digest, peer) = (node.digests[index], node.peers[index]);
         if digest.version <= version {
             return;
         }
-        let (subject, values) = (NodeId::at(place), ctx.commons.pool.get(peer.values));
+        let (subject, values) = (NodeId::at(index), ctx.commons.pool.get(peer.values));
         let since = if self.config.sends_whole_state && subject == ctx.me { 0 } else { version };
         answer.payload += DELTA + values.bytes(since, self.config.fixed_bytes);
         if values.has_changed(Key::Written, version) {

@@ -51,7 +51,7 @@ mod warmup;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
-use crate::kit::phi::Rhythm;
+use crate::kit::phi::ArrivalWindow;
 use crate::kit::views::Views;
 use crate::knob::{Problem, Value, Zero};
 use crate::protocol::{
@@ -77,17 +77,16 @@ pub struct Cassandra {
 
 /// A peer's status, such as up or down, as seen by one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(alias = "peer status")]
-pub struct Verdict(Belief);
+pub struct PeerStatus(Belief);
 
-impl From<Verdict> for Belief {
-    fn from(Verdict(belief): Verdict) -> Self {
+impl From<PeerStatus> for Belief {
+    fn from(PeerStatus(belief): PeerStatus) -> Self {
         belief
     }
 }
 
-impl From<Verdict> for u32 {
-    fn from(Verdict(belief): Verdict) -> Self {
+impl From<PeerStatus> for u32 {
+    fn from(PeerStatus(belief): PeerStatus) -> Self {
         belief as Self
     }
 }
@@ -96,7 +95,7 @@ impl From<Verdict> for u32 {
 #[derive(Clone, Debug, Default)]
 #[doc(alias = "shared storage")]
 pub struct Commons {
-    views: Views<Verdict>,
+    views: Views<PeerStatus>,
     pool: Pool,
 }
 
@@ -156,7 +155,7 @@ enum Phase {
 /// The state stored for each node alongside its digest.
 #[derive(Clone, Copy, Debug, Default)]
 struct Peer {
-    rhythm: Rhythm,
+    arrival_window: ArrivalWindow,
     heartbeat: u32,
     values: ValuesId,
 }
@@ -275,13 +274,13 @@ impl Protocol for Cassandra {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let Config { nodes, present, .. } = self.config;
-        ctx.commons.views.found(nodes, present, Verdict(Belief::Alive));
+        ctx.commons.views.found(nodes, present, PeerStatus(Belief::Alive));
         node.digests = vec![Digest::default(); nodes as usize];
         node.peers = vec![Peer::default(); nodes as usize];
         if how == Start::First {
             self.found(node, ctx);
         } else {
-            ctx.commons.views.set(ctx.me, ctx.me, Verdict(Belief::Alive));
+            ctx.commons.views.set(ctx.me, ctx.me, PeerStatus(Belief::Alive));
             self.boot(node, ctx, how);
         }
     }
@@ -289,7 +288,7 @@ impl Protocol for Cassandra {
     /// Keeps only the state on disk: the generation, bootstrap status, seed node, known peers, schema and data.
     fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Commons) {
         let known = node.digests.iter().enumerate().filter(|(_, digest)| digest.is_known());
-        let known = known.map(|(place, _)| NodeId::at(place)).filter(|other| *other != me);
+        let known = known.map(|(index, _)| NodeId::at(index)).filter(|other| *other != me);
         let saved = if node.phase == Phase::Gossips { known.collect() } else { std::mem::take(&mut node.saved) };
         let heard = node.heard.iter().copied().filter(|(subject, _)| [me, NodeId::NOBODY].contains(subject)).collect();
         let Node { generation, has_joined, departure, seed_node, .. } = *node;
@@ -347,7 +346,7 @@ impl Protocol for Cassandra {
             Message::Ack2(answer) => self.take(node, ctx, from, answer),
             Message::EchoReply(sent) if self.has_expired(ctx, *sent) => {}
             Message::EchoReply(_) => self.mark_up(node, ctx, from),
-            Message::Shutdown => self.say_goodbye(node, ctx, from, from),
+            Message::Shutdown => self.mark_shutdown(node, ctx, from, from),
             Message::Write(header, _) | Message::Read(header, _) if header.expires < ctx.true_time => ctx.refuse(),
             Message::Write(Header { job, .. }, entry) => {
                 node.storage.data.keep(&entry.0, &entry.1);
@@ -379,7 +378,7 @@ impl Protocol for Cassandra {
             Order::Inject => {
                 let held = node.heard_of(ctx.me);
                 let update = Update { subject: ctx.me, version: held + 1 };
-                node.hear(update);
+                node.receive(update);
                 ctx.note(Note::Learned { update, held, from: NodeId::NOBODY, means: Means::Own });
                 if node.phase == Phase::Gossips {
                     node.change(ctx, Key::Written, |values| values.written = held + 1);
@@ -451,7 +450,7 @@ impl Protocol for Cassandra {
         for (digest, peer) in node.digests.iter().zip(&node.peers) {
             hasher.add(u64::from(digest.generation) << 32 | u64::from(digest.version));
             hasher.add(u64::from(peer.heartbeat) << 32 | u64::from(peer.values.0));
-            peer.rhythm.fingerprint(hasher);
+            peer.arrival_window.fingerprint(hasher);
         }
         for (subject, version) in &node.heard {
             hasher.add(u64::from(subject.number()) << 32 | u64::from(*version));

@@ -46,7 +46,7 @@ impl Node {
         self.heard.iter().find(|(of, _)| *of == subject).map_or(0, |(_, version)| *version)
     }
 
-    pub(super) fn hear(&mut self, update: Update) {
+    pub(super) fn receive(&mut self, update: Update) {
         match self.heard.iter_mut().find(|(of, _)| *of == update.subject) {
             Some(heard) => heard.1 = update.version,
             None => self.heard.push((update.subject, update.version)),

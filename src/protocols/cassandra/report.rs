@@ -6,8 +6,8 @@ use super::state::Digest;
 use super::streaming::SHAPE;
 use super::{Cassandra, Commons, Node, Phase, listing};
 use crate::kit::cards::{self, StoredRows};
-use crate::kit::phi::Rhythm;
-use crate::kit::ring::place;
+use crate::kit::phi::ArrivalWindow;
+use crate::kit::ring::position;
 use crate::kit::shop::ITEMS;
 use crate::kit::versioned;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
@@ -136,21 +136,21 @@ impl Reporter<Self> for Cassandra {
     }
 
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
-        let peer = node.peers.get(subject.index()).filter(|peer| peer.rhythm.mean().micros() > 0)?;
-        Some(peer.rhythm.reading(clocks.steady, Rhythm::exponential))
+        let peer = node.peers.get(subject.index()).filter(|peer| peer.arrival_window.mean().micros() > 0)?;
+        Some(peer.arrival_window.reading(clocks.steady, ArrivalWindow::exponential))
     }
 
     fn heartbeat_age(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
-        let peer = node.peers.get(subject.index()).filter(|peer| peer.rhythm.mean().micros() > 0)?;
-        Some(peer.rhythm.silence(clocks.steady))
+        let peer = node.peers.get(subject.index()).filter(|peer| peer.arrival_window.mean().micros() > 0)?;
+        Some(peer.arrival_window.silence(clocks.steady))
     }
 
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         let mut progress = node.storage.progress(node.me, clocks.steady);
         progress.waits.extend(node.live.iter().map(|peer| {
-            let rhythm = node.peers[peer.index()].rhythm;
-            let limit = rhythm.exponential_limit(self.config.threshold);
-            Wait::running("phi threshold", *peer, limit, rhythm.silence(clocks.steady))
+            let arrival_window = node.peers[peer.index()].arrival_window;
+            let limit = arrival_window.exponential_limit(self.config.threshold);
+            Wait::running("phi threshold", *peer, limit, arrival_window.silence(clocks.steady))
         }));
         progress
     }
@@ -170,7 +170,7 @@ impl Reporter<Self> for Cassandra {
             Some(peer) => commons.pool.get(peer.values).status.has_tokens(),
             None => *other == node.me || node.saved.contains(other),
         };
-        Some(Placement::new(self.config.ring.from(place(key)).filter(has_tokens), self.config.copies))
+        Some(Placement::new(self.config.ring.from(position(key)).filter(has_tokens), self.config.copies))
     }
 
     fn merkle(&self, node: &Node, commons: &Commons, peer: NodeId, _: &str) -> Option<Merkle> {

@@ -11,7 +11,7 @@ use crate::fingerprint::Fingerprint;
 use crate::kit::hints::Hints;
 use crate::kit::last_writer::LastWriter;
 use crate::kit::quorum::{self, Quorum};
-use crate::kit::ring::place;
+use crate::kit::ring::position;
 use crate::kit::store::Store;
 use crate::kit::{Merge, Stored, shop};
 use crate::protocol::{NodeId, Request};
@@ -119,8 +119,8 @@ impl Storage {
     }
 
     fn take_job(&mut self, number: u32) -> Option<Job> {
-        let place = self.jobs.iter().position(|job| job.number == number)?;
-        Some(self.jobs.swap_remove(place))
+        let index = self.jobs.iter().position(|job| job.number == number)?;
+        Some(self.jobs.swap_remove(index))
     }
 }
 
@@ -132,11 +132,11 @@ impl Node {
 }
 
 impl Cassandra {
-    /// Returns the replicas of ring position `place` in this node's view, among the nodes whose status satisfies
+    /// Returns the replicas of ring position `index` in this node's view, among the nodes whose status satisfies
     /// `counts`.
-    pub fn owners(&self, node: &Node, ctx: &Ctx<'_>, place: u64, counts: fn(Status) -> bool) -> Vec<NodeId> {
+    pub fn owners(&self, node: &Node, ctx: &Ctx<'_>, position: u64, counts: fn(Status) -> bool) -> Vec<NodeId> {
         let has_share = |owner: &NodeId| node.counts(ctx, *owner, counts);
-        self.config.ring.from(place).filter(has_share).take(self.config.copies as usize).collect()
+        self.config.ring.from(position).filter(has_share).take(self.config.copies as usize).collect()
     }
 
     /// Starts coordinating a client's read or write.
@@ -144,15 +144,15 @@ impl Cassandra {
         let Ok((item, key)) = shop::read(request.words, "key") else { return };
         node.storage.asked = node.storage.asked.wrapping_add(1);
         (node.storage.last_read, node.storage.last_write) = (None, None);
-        let (writes, place) = (request.deed == client::PUT.name, place(key));
-        let mut replicas = self.owners(node, ctx, place, Status::has_tokens);
+        let (writes, position) = (request.deed == client::PUT.name, position(key));
+        let mut replicas = self.owners(node, ctx, position, Status::has_tokens);
         let mut needed = self.config.needed();
         let mut entry = (Rc::from(key), LastWriter::default());
         if writes {
             let value = item.unwrap_or((ctx.me.index() + node.storage.asked as usize) % shop::ITEMS.len());
             entry.1.write(node.storage.next_timestamp(ctx.now), ctx.me.number(), 1 << value);
             // Pending replicas also get the write, and raise the quorum (`TokenMetadata.java: pendingEndpointsFor`).
-            let next = self.owners(node, ctx, place, Status::keeps_tokens);
+            let next = self.owners(node, ctx, position, Status::keeps_tokens);
             let owned = replicas.len();
             replicas.extend(next.into_iter().filter(|owner| !replicas[..owned].contains(owner)).collect::<Vec<_>>());
             needed += (replicas.len() - owned) as u32;
@@ -164,7 +164,7 @@ impl Cassandra {
             node.storage.requests.fail(node.storage.asked, ctx.steady);
             let level = self.config.consistency.to_uppercase();
             return ctx
-                .say(format!("Cannot achieve consistency level {level} (replicas alive: {up}, required: {needed})"));
+                .reply(format!("Cannot achieve consistency level {level} (replicas alive: {up}, required: {needed})"));
         }
         if let Some(version) = entry.1.version(ctx.true_time) {
             node.storage.requests.add_version(ctx.me, node.storage.asked, version);
@@ -227,7 +227,7 @@ impl Cassandra {
             }
             job.is_done = true;
             node.storage.requests.succeed(job.number, job.entry.1.get().map_or(0, |write| write.value), ctx.steady);
-            ctx.say(job.answer());
+            ctx.reply(job.answer());
         }
         if !job.is_done || job.writes && job.quorum.silent().next().is_some() {
             node.storage.jobs.push(job);
@@ -274,14 +274,14 @@ impl Cassandra {
         if !job.is_done {
             node.storage.requests.fail(number, ctx.steady);
             let (answers, needed) = (job.quorum.answers(), job.quorum.needed());
-            ctx.say(format!("Operation timed out: {answers} of {needed} replicas responded"));
+            ctx.reply(format!("Operation timed out: {answers} of {needed} replicas responded"));
         }
     }
 
     /// Keeps a hint for `replica`, unless hinted handoff is off or the replica has been silent for the whole hint
     /// window.
     fn keep_hint(&self, node: &mut Node, ctx: &mut Ctx<'_>, replica: NodeId, (key, value): &Entry) {
-        if self.config.hinted_handoff && node.peers[replica.index()].rhythm.silence(ctx.steady) < HINT_WINDOW {
+        if self.config.hinted_handoff && node.peers[replica.index()].arrival_window.silence(ctx.steady) < HINT_WINDOW {
             node.hint(ctx, replica, key, value);
         }
     }

@@ -6,7 +6,7 @@ use super::state::Status;
 use super::storage::WRITE_TIMEOUT;
 use super::{Cassandra, Ctx, Node, Timer};
 use crate::kit::last_writer::LastWriter;
-use crate::kit::ring::place;
+use crate::kit::ring::position;
 use crate::kit::store::{Comparison, Shape};
 use crate::protocol::NodeId;
 use crate::time::{Duration, Instant};
@@ -53,9 +53,9 @@ impl Cassandra {
     /// node itself.
     pub fn hand_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, goer: NodeId) {
         for (key, value) in node.storage.data.clone().iter() {
-            let owners = self.owners(node, ctx, place(key), Status::has_tokens);
+            let owners = self.owners(node, ctx, position(key), Status::has_tokens);
             if owners.contains(&goer) && owners.contains(&ctx.me) {
-                let next = self.owners(node, ctx, place(key), Status::keeps_tokens);
+                let next = self.owners(node, ctx, position(key), Status::keeps_tokens);
                 for next in next.into_iter().filter(|next| !owners.contains(next)) {
                     node.hint(ctx, next, key, value);
                     if !node.storage.successors.contains(&next) {
@@ -72,9 +72,9 @@ impl Cassandra {
     pub fn repair(&self, node: &Node, ctx: &mut Ctx<'_>) {
         let counts = |other| node.counts(ctx, NodeId::at(other), Status::has_tokens);
         let counted: Vec<_> = (0..node.digests.len()).map(counts).collect();
-        let sharing = self.config.ring.fellows(ctx.me, self.config.copies as usize, &counted);
+        let sharing = self.config.ring.co_replicas(ctx.me, self.config.copies as usize, &counted);
         if let Some(down) = sharing.iter().find(|other| !node.live.contains(other)) {
-            return ctx.say(format!("Repair failed: node {down} is down."));
+            return ctx.reply(format!("Repair failed: node {down} is down."));
         }
         for other in node.live.iter().copied().filter(|other| sharing.contains(other)) {
             let hashes = node.storage.data.open(SHAPE, |key| self.both_have(node, ctx, other, key));
@@ -93,7 +93,7 @@ impl Cassandra {
     }
 
     fn both_have(&self, node: &Node, ctx: &Ctx<'_>, other: NodeId, key: &str) -> bool {
-        let owners = self.owners(node, ctx, place(key), Status::has_tokens);
+        let owners = self.owners(node, ctx, position(key), Status::has_tokens);
         owners.contains(&other) && owners.contains(&ctx.me)
     }
 }

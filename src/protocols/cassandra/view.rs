@@ -17,7 +17,7 @@ impl Node {
             Phase::Gossips if self.has_joined => "joined the ring",
             Phase::Gossips => "bootstrapping",
         };
-        let gaps = self.live.iter().map(|other| self.peers[other.index()].rhythm.mean().seconds());
+        let gaps = self.live.iter().map(|other| self.peers[other.index()].arrival_window.mean().seconds());
         let mut facts = vec![
             Fact::new("state", "State", phase),
             Fact::number("generation", "Generation", self.generation),

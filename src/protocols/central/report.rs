@@ -44,7 +44,7 @@ impl Reporter<Self> for Central {
             Message::Poll(_) => Card::titled("Has anything changed?"),
             Message::Answer(updates) => cards::updates(updates, Keys::ONE),
             Message::Unchanged => Card::titled("No updates."),
-            Message::Write(told) => Card::new([Row::update(told.update)]),
+            Message::Write(entry) => Card::new([Row::update(entry.update)]),
         })
     }
 

@@ -1,6 +1,6 @@
 //! The leader keeps Raft's voters in step with the LAN pool (`agent/consul/autopilot/autopilot.go`).
 
-use super::datacentres::Pool;
+use super::datacenters::Pool;
 use super::{Consul, Ctx, FORCE_LEAVE, Node};
 use crate::protocol::{Belief, NodeId, Order, Protocol, Request};
 use crate::time::{Duration, Instant};
@@ -38,11 +38,12 @@ impl Consul {
         raft.voters.dedup();
         *autopilot = Autopilot { last_run: ctx.steady, healthy };
 
-        let servers = self.centres.servers(self.centres.of(ctx.me));
+        let servers = self.datacenters.servers(self.datacenters.of(ctx.me));
         let failed: Vec<_> = servers.filter(|other| self.belief(ctx.commons, ctx.me, *other) == Belief::Dead).collect();
         if self.cleanup_dead_servers && 2 * failed.len() < raft.voters.len() {
             for other in failed {
-                let order = Order::Do(Request { deed: FORCE_LEAVE.name, other: self.centres.local(other), words: &[] });
+                let order =
+                    Order::Do(Request { deed: FORCE_LEAVE.name, other: self.datacenters.local(other), words: &[] });
                 self.with_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.order(member, ctx, order));
             }
         }

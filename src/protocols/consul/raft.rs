@@ -6,8 +6,8 @@
 //!
 //! There is no log: a leader that is in contact with a quorum applies a write immediately and then replicates it.
 
-use super::datacentres::Pool;
-use super::lookups::Asked;
+use super::datacenters::Pool;
+use super::lookups::LookupRequest;
 use super::rpc::jitter;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
@@ -141,7 +141,7 @@ impl Raft {
 
     fn send(&self, ctx: &mut Ctx<'_>, to: NodeId, message: RaftMessage) {
         if to != ctx.me {
-            ctx.send(to, Message::Ask(Asked::raft(self.term, message)));
+            ctx.send(to, Message::Ask(LookupRequest::raft(self.term, message)));
         }
     }
 
@@ -183,7 +183,7 @@ impl Consul {
         let Some(server) = &mut node.server else { return };
         server.contact = Some(ctx.steady);
         let raft = &server.raft;
-        for other in self.centres.servers(self.centres.of(ctx.me)) {
+        for other in self.datacenters.servers(self.datacenters.of(ctx.me)) {
             if raft.voters.contains(&other) || self.is_there(ctx, other) {
                 raft.send(
                     ctx,
@@ -199,7 +199,7 @@ impl Consul {
         let raft = &mut server.raft;
         raft.step_down();
         // As with `bootstrap_expect`, a new cluster forms once all of its servers have found each other.
-        let servers = || self.centres.servers(self.centres.of(node.me));
+        let servers = || self.datacenters.servers(self.datacenters.of(node.me));
         if raft.voters.is_empty() && servers().all(|other| self.belief(ctx.commons, ctx.me, other) == Belief::Alive) {
             raft.voters = servers().collect();
         }
@@ -263,8 +263,11 @@ impl Consul {
                 (raft.leader, raft.heard_at, server.contact) = (Some(from), Some(ctx.steady), Some(ctx.steady));
                 raft.last_leader = from;
                 raft.ballots.clear();
-                raft.voters =
-                    self.centres.servers(self.centres.of(from)).filter(|server| voters.contains(*server)).collect();
+                raft.voters = self
+                    .datacenters
+                    .servers(self.datacenters.of(from))
+                    .filter(|server| voters.contains(*server))
+                    .collect();
                 raft.send(ctx, from, RaftMessage::Ack);
                 let is_new_leader = std::mem::replace(&mut raft.catalog_term, term) != term;
                 if is_new_leader {

@@ -1,8 +1,8 @@
 //! Reports Consul's state and messages for display.
 
 use super::catalog::{Entry, Health};
-use super::datacentres::Pool;
-use super::lookups::{ASK, Asked};
+use super::datacenters::Pool;
+use super::lookups::{ASK, LookupRequest};
 use super::raft::RaftMessage;
 use super::{Commons, Consul, FORCE_LEAVE, Message, Node, listing};
 use crate::belief::Countdown;
@@ -59,7 +59,8 @@ impl Reporter<Self> for Consul {
 
     fn expected_lookup(&self, node: &Node) -> Option<ExpectedLookup> {
         let found = node.found.last()?;
-        let all = self.centres.nodes(found.asked.centre).filter(|agent| self.service(*agent) == found.asked.service);
+        let all =
+            self.datacenters.nodes(found.asked.datacenter).filter(|agent| self.service(*agent) == found.asked.service);
         Some(ExpectedLookup { right: all.collect(), at: found.at })
     }
 
@@ -69,10 +70,10 @@ impl Reporter<Self> for Consul {
             let global = move |one: Countdown| Countdown { subject: self.global(pool, node.me, one.subject), ..one };
             countdowns.into_iter().map(global).collect::<Vec<_>>()
         };
-        let centre = self.centres.of(node.me);
-        let mut all = in_pool(Pool::Lan, self.lans[centre].countdowns(&node.lan));
+        let datacenter = self.datacenters.of(node.me);
+        let mut all = in_pool(Pool::Lan, self.lans[datacenter].countdowns(&node.lan));
         let wan = node.wan.iter().flat_map(|wan| in_pool(Pool::Wan, self.wan.countdowns(wan)));
-        all.extend(wan.filter(|one| self.centres.of(one.subject) != centre));
+        all.extend(wan.filter(|one| self.datacenters.of(one.subject) != datacenter));
         all
     }
 
@@ -80,7 +81,11 @@ impl Reporter<Self> for Consul {
         let role = Self::INFO.groups[self.group(node)].label;
         let state = if node.registered { "in the catalog" } else { "not in the catalog yet" };
         let mut facts = vec![
-            Fact::new("consul-agent", "Consul agent", format!("{role} in datacenter {}", self.centres.of(node.me) + 1)),
+            Fact::new(
+                "consul-agent",
+                "Consul agent",
+                format!("{role} in datacenter {}", self.datacenters.of(node.me) + 1),
+            ),
             Fact::new(
                 "service",
                 "Service",
@@ -106,7 +111,7 @@ impl Reporter<Self> for Consul {
     }
 
     fn state(&self, node: &Node) -> Option<Card> {
-        let datacenter = self.centres.of(node.me);
+        let datacenter = self.datacenters.of(node.me);
         let details = [
             Row::detail("Role", if node.server.is_some() { "server" } else { "client" }),
             Row::detail("Datacenter", datacenter + 1),
@@ -130,19 +135,18 @@ impl Reporter<Self> for Consul {
                 Card::new(rows).with([Row::detail("Catalog index", index)])
             }
             Message::Behind => Card::titled("Send me everything you have."),
-            Message::Ask(Asked { raft: Some((term, message)), .. }) => {
-                Card::new([Row::detail("Term", term)]).with(match message {
+            Message::Ask(LookupRequest { raft: Some((term, message)), .. }) => Card::new([Row::detail("Term", term)])
+                .with(match message {
                     RaftMessage::Heartbeat { index, .. } | RaftMessage::RequestVote { progress: (_, index) } => {
                         Some(Row::detail("Catalog index", index))
                     }
                     RaftMessage::Vote { granted } => Some(Row::detail("Vote granted", granted)),
                     RaftMessage::Ack => None,
-                })
-            }
+                }),
             Message::Ask(asked) => {
-                Card::new([Row::detail("Service", asked.service), Row::detail("Datacenter", asked.centre + 1)])
+                Card::new([Row::detail("Service", asked.service), Row::detail("Datacenter", asked.datacenter + 1)])
             }
-            Message::Found(found) => {
+            Message::LookupOutcome(found) => {
                 let nodes = found.named.iter().map(|named| Item::new(named.subject));
                 Card::new([Row::new("Healthy nodes", nodes.collect()), Row::detail("Service", found.asked.service)])
             }
@@ -156,20 +160,20 @@ impl Reporter<Self> for Consul {
         commons: &Commons,
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
-        let datacenter = Some(self.centres.of(me)).filter(|own| *own == self.centres.of(member))?;
-        let [me, member] = [me, member].map(|node| self.centres.local(node));
+        let datacenter = Some(self.datacenters.of(me)).filter(|own| *own == self.datacenters.of(member))?;
+        let [me, member] = [me, member].map(|node| self.datacenters.local(node));
         self.lans[datacenter].liveness_counter(me, &node.lan, commons.lans.get(datacenter)?, member)
     }
 
     /// An agent's view of its own datacenter depends on the LAN pool. Other datacenters are assumed to stay in reach.
     fn dials(&self, me: NodeId, node: &Node, commons: &Commons, peer: NodeId) -> bool {
         let Some(peer) = self.local(Pool::Lan, me, peer) else { return true };
-        let datacenter = self.centres.of(me);
-        self.lans[datacenter].dials(self.centres.local(me), &node.lan, &commons.lans[datacenter], peer)
+        let datacenter = self.datacenters.of(me);
+        self.lans[datacenter].dials(self.datacenters.local(me), &node.lan, &commons.lans[datacenter], peer)
     }
 
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
-        let mut progress = self.lans[self.centres.of(node.me)].progress(&node.lan, clocks);
+        let mut progress = self.lans[self.datacenters.of(node.me)].progress(&node.lan, clocks);
         let counted = progress.tallies.iter_mut().flat_map(|tally| tally.nodes.iter_mut().chain([&mut tally.subject]));
         for member in progress.waits.iter_mut().map(|wait| &mut wait.subject).chain(counted) {
             *member = self.global(Pool::Lan, node.me, *member);
@@ -196,7 +200,7 @@ impl Reporter<Self> for Consul {
     }
 
     fn lookup_reply(&self, message: &Message) -> Option<LookupResult> {
-        let Message::Found(found) = message else { return None };
+        let Message::LookupOutcome(found) = message else { return None };
         Some(found.result())
     }
 
@@ -207,15 +211,18 @@ impl Reporter<Self> for Consul {
 
     /// Returns whether `observer` tracks the health of `subject`: both are in one datacenter, or both are servers.
     fn monitors(&self, observer: NodeId, subject: NodeId, _: &Topology) -> bool {
-        let centres = &self.centres;
-        centres.of(observer) == centres.of(subject) || centres.is_server(observer) && centres.is_server(subject)
+        let datacenters = &self.datacenters;
+        datacenters.of(observer) == datacenters.of(subject)
+            || datacenters.is_server(observer) && datacenters.is_server(subject)
     }
 
     /// Returns whether the cluster can accept registrations, which needs a leader in each datacenter.
     fn service(&self, running: &[&Node]) -> Option<Service> {
         let mut service = Service::Up;
-        for centre in (0..self.centres.count()).filter(|centre| self.centres.present(*centre).next().is_some()) {
-            let members = running.iter().filter(|node| self.centres.of(node.me) == centre);
+        for datacenter in
+            (0..self.datacenters.count()).filter(|datacenter| self.datacenters.present(*datacenter).next().is_some())
+        {
+            let members = running.iter().filter(|node| self.datacenters.of(node.me) == datacenter);
             let servers: Vec<_> = members.filter_map(|node| Some((node.me, self.leadership(node)?))).collect();
             if servers.iter().all(|(id, server)| !server.voters.is_empty() && !server.is_electable(*id, &servers)) {
                 return Some(Service::Lost(Reason::NoMajority));

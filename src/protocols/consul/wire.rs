@@ -26,10 +26,10 @@ impl Consul {
     /// Returns the connection on which `node` sends a message.
     pub(super) fn connection_for(&self, node: &Node, message: &Message) -> Connection {
         match message {
-            Message::Lan(packet) => self.lans[self.centres.of(node.me)].connection(&node.lan, packet),
+            Message::Lan(packet) => self.lans[self.datacenters.of(node.me)].connection(&node.lan, packet),
             Message::Wan(packet) => self.wan.connection(node.wan.as_deref().unwrap_or(&node.lan), packet),
             Message::Register { .. } => RPC,
-            Message::Registered { .. } | Message::Found(_) => RPC.reply(),
+            Message::Registered { .. } | Message::LookupOutcome(_) => RPC.reply(),
             Message::Replicate { .. } => REPLICATION,
             Message::Behind => REPLICATION.reply(),
             Message::Ask(asked) => match asked.raft {
@@ -64,7 +64,9 @@ impl Consul {
                 Some((_, RaftMessage::RequestVote { .. })) => call(7, 0, false),
                 Some((_, RaftMessage::Vote { .. })) => call(8, 0, false),
             },
-            Message::Found(found) => call(5, found.named.len(), found.named.iter().any(|told| told.version > 0)),
+            Message::LookupOutcome(found) => {
+                call(5, found.named.len(), found.named.iter().any(|update_entry| update_entry.version > 0))
+            }
         }
     }
 }

@@ -44,7 +44,7 @@ pub const TAKE: Deed = Deed {
 
 /// An operation on a cart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wish {
+pub enum CartOp {
     /// Reads the cart.
     Look,
     /// Adds the items in this bit mask.
@@ -57,7 +57,7 @@ pub enum Wish {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
     pub cart: Rc<str>,
-    pub wish: Wish,
+    pub cart_op: CartOp,
     /// Whether a user's command made this request. Background requests are neither logged nor reported.
     pub is_commanded: bool,
 }
@@ -75,7 +75,7 @@ pub struct Answer {
     pub is_done: bool,
 }
 
-impl Wish {
+impl CartOp {
     /// Applies this operation to the items in `held`, and returns the new contents.
     pub fn change(self, held: Value) -> Value {
         match self {
@@ -96,27 +96,27 @@ impl Dynamo {
     /// Handles a `get`, `put` or `take` command at this node.
     pub(super) fn serve(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let Ok((item, cart)) = shop::read(request.words, CART) else { return };
-        let wish = match request.deed {
-            "get" => Wish::Look,
+        let cart_op = match request.deed {
+            "get" => CartOp::Look,
             "put" => {
                 // Without a named item, rotate through the items, starting at a different one on each node.
                 let next = (ctx.me.index() + node.customers as usize) % ITEMS.len();
                 node.customers += 1;
-                Wish::Put(1 << item.unwrap_or(next))
+                CartOp::Put(1 << item.unwrap_or(next))
             }
-            _ => Wish::Take(item.map_or(0, |item| 1 << item)),
+            _ => CartOp::Take(item.map_or(0, |item| 1 << item)),
         };
-        self.receive(node, ctx, Task { cart: cart.into(), wish, is_commanded: true });
+        self.receive(node, ctx, Task { cart: cart.into(), cart_op, is_commanded: true });
     }
 
     /// Generates a background request that reads, or adds an item to, one of 1,000 carts.
     pub(super) fn generate_request(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let cart = format!("cart {}", ctx.dice.below(1_000)).into();
-        let wish = match ctx.dice.below(2 * ITEMS.len() as u32) {
-            item if item < ITEMS.len() as u32 => Wish::Put(1 << item),
-            _ => Wish::Look,
+        let cart_op = match ctx.dice.below(2 * ITEMS.len() as u32) {
+            item if item < ITEMS.len() as u32 => CartOp::Put(1 << item),
+            _ => CartOp::Look,
         };
-        self.receive(node, ctx, Task { cart, wish, is_commanded: false });
+        self.receive(node, ctx, Task { cart, cart_op, is_commanded: false });
     }
 }
 
@@ -127,13 +127,13 @@ impl Answer {
         if !self.is_done {
             return format!("Quorum not reached for cart “{cart}” (replies: {})", self.answers);
         }
-        match task.wish {
-            Wish::Look if self.versions > 1 => {
+        match task.cart_op {
+            CartOp::Look if self.versions > 1 => {
                 format!("The cart “{cart}” holds {} (merged from {} versions)", list(self.holds), self.versions)
             }
-            Wish::Look => format!("The cart “{cart}” holds {}", list(self.holds)),
-            Wish::Put(items) => format!("Added to cart “{cart}”: {}", list(items)),
-            Wish::Take(_) => format!("Removed from cart “{cart}”: {}", list(self.held & !self.holds)),
+            CartOp::Look => format!("The cart “{cart}” holds {}", list(self.holds)),
+            CartOp::Put(items) => format!("Added to cart “{cart}”: {}", list(items)),
+            CartOp::Take(_) => format!("Removed from cart “{cart}”: {}", list(self.held & !self.holds)),
         }
     }
 }
@@ -145,9 +145,10 @@ mod tests {
     #[test]
     fn operations_change_only_the_named_items() {
         assert_eq!(
-            [Wish::Put(0b100), Wish::Take(0b010), Wish::Take(0), Wish::Look].map(|wish| wish.change(0b011)),
+            [CartOp::Put(0b100), CartOp::Take(0b010), CartOp::Take(0), CartOp::Look]
+                .map(|cart_op| cart_op.change(0b011)),
             [0b111, 0b001, 0b010, 0b011]
         );
-        assert_eq!((Wish::Take(0).change(0), list(0b011)), (0, "pizza, soup".to_string()));
+        assert_eq!((CartOp::Take(0).change(0), list(0b011)), (0, "pizza, soup".to_string()));
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A history's wire size counts every member, but it stores only these entries, so unchanged ones cost no CPU time.
 
-use super::Standing;
+use super::MemberState;
 use crate::protocol::NodeId;
 
 /// A set of nodes, one bit each. It allocates nothing while the membership is unchanged.
@@ -18,7 +18,7 @@ impl Changes {
     }
 
     /// Returns the nodes in this set or in `others`, sorted.
-    pub fn union(&self, others: &[(NodeId, Standing)]) -> impl Iterator<Item = NodeId> + use<> {
+    pub fn union(&self, others: &[(NodeId, MemberState)]) -> impl Iterator<Item = NodeId> + use<> {
         let mut all = self.clone();
         others.iter().for_each(|(node, _)| all.set(*node, true));
         all.0.into_iter().enumerate().filter(|(_, bits)| *bits != 0).flat_map(|(word, bits)| {

@@ -1,7 +1,7 @@
 //! Local failure detection (section 4.8.3). A node marks a peer unreachable when a request to it fails, and does not
 //! gossip this, because other nodes may still reach that peer.
 
-use super::{Ctx, Dynamo, Message, Node, Standing, Timer, member_state, set_member_state};
+use super::{Ctx, Dynamo, MemberState, Message, Node, Timer, member_state, set_member_state};
 use crate::protocol::{Belief, NodeId};
 
 /// An outstanding request to a peer.
@@ -36,7 +36,7 @@ impl Dynamo {
         node.awaited.push(Awaited { question: node.asked, of, about });
         ctx.send(of, message);
         let times = if matches!(about, About::Forwarded(_)) { FORWARD_TIMEOUT_FACTOR } else { 1 };
-        ctx.set_timer(self.config.timeout * times, Timer::Patience(node.asked));
+        ctx.set_timer(self.config.timeout * times, Timer::RequestTimeout(node.asked));
     }
 
     /// Records a reply from `from`. If that peer was unreachable, marks it reachable and sends it its hints.
@@ -44,12 +44,12 @@ impl Dynamo {
     /// Only replies count, because an incoming request does not prove that its sender can be reached.
     pub(super) fn answered(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, about: About) {
         node.awaited.retain(|awaited| awaited.of != from || awaited.about != about);
-        if let Some(place) = node.silent.iter().position(|silent| *silent == from) {
-            node.silent.remove(place);
-            let standing = member_state(ctx, from);
-            if standing.belief == Belief::Dead {
+        if let Some(index) = node.silent.iter().position(|silent| *silent == from) {
+            node.silent.remove(index);
+            let state = member_state(ctx, from);
+            if state.belief == Belief::Dead {
                 ctx.mark("up").about(from);
-                set_member_state(ctx, from, Standing { belief: Belief::Alive, ..standing }, NodeId::NOBODY);
+                set_member_state(ctx, from, MemberState { belief: Belief::Alive, ..state }, NodeId::NOBODY);
             }
             if ctx.is_followed() && node.hints.iter().any(|(owner, ..)| owner == from) {
                 ctx.mark("hand over").about(from);
@@ -62,10 +62,10 @@ impl Dynamo {
     pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, has_failed: impl Fn(&Awaited) -> bool) {
         let failed: Vec<_> = node.awaited.extract_if(.., |awaited| has_failed(awaited)).collect();
         for awaited in &failed {
-            let standing = member_state(ctx, awaited.of);
-            if standing.belief == Belief::Alive {
+            let state = member_state(ctx, awaited.of);
+            if state.belief == Belief::Alive {
                 ctx.mark("down").about(awaited.of);
-                set_member_state(ctx, awaited.of, Standing { belief: Belief::Dead, ..standing }, NodeId::NOBODY);
+                set_member_state(ctx, awaited.of, MemberState { belief: Belief::Dead, ..state }, NodeId::NOBODY);
                 node.silent.push(awaited.of);
             }
         }

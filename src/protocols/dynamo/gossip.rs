@@ -10,9 +10,9 @@
 
 use super::failure_detection::{About, is_member};
 use super::message::{History, Message};
-use super::{Ctx, Dynamo, Node, Standing, member_state, set_member_state};
+use super::{Ctx, Dynamo, MemberState, Node, member_state, set_member_state};
 use crate::dice::mix;
-use crate::kit::table::{Keys, Row, Told};
+use crate::kit::table::{Keys, Row, UpdateEntry};
 use crate::protocol::{Belief, Deed, Means, Needs, NodeId, Note, Start, Update};
 use std::rc::Rc;
 
@@ -47,7 +47,7 @@ pub const REMOVE: Deed = Deed {
 /// The number of random draws for a gossip peer before falling back to listing all eligible peers.
 const DRAWS: usize = 16;
 
-impl Standing {
+impl MemberState {
     /// Returns the merge precedence: known beats unknown, then the later change wins, and a leave wins a tie.
     fn rank(self) -> (bool, u32, bool) {
         (self.belief != Belief::Unknown, self.at, self.belief == Belief::Left)
@@ -61,8 +61,8 @@ fn note_digest(update: Update) -> u64 {
 
 impl Dynamo {
     /// Returns a member's contribution to the membership digest, which is 0 while it has its initial state.
-    fn digest(&self, subject: NodeId, standing: Standing) -> u64 {
-        let (is_known, at, has_left) = standing.rank();
+    fn digest(&self, subject: NodeId, member_state: MemberState) -> u64 {
+        let (is_known, at, has_left) = member_state.rank();
         if at == 0 && !has_left && is_known == (subject.number() <= self.config.present) {
             return 0;
         }
@@ -70,20 +70,20 @@ impl Dynamo {
     }
 
     /// Sets this node's record of `subject`, and updates the membership digest.
-    fn change(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
-        node.digest ^= self.digest(subject, member_state(ctx, subject)) ^ self.digest(subject, standing);
-        node.changes.set(subject, self.digest(subject, standing) != 0);
-        if standing.belief == Belief::Left {
+    fn change(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, state: MemberState, source: NodeId) {
+        node.digest ^= self.digest(subject, member_state(ctx, subject)) ^ self.digest(subject, state);
+        node.changes.set(subject, self.digest(subject, state) != 0);
+        if state.belief == Belief::Left {
             node.silent.retain(|silent| *silent != subject);
         }
-        set_member_state(ctx, subject, standing, source);
+        set_member_state(ctx, subject, state, source);
     }
 
     /// Records a membership change made at this node, with a timestamp later than the previous change's.
     fn decide(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
         let now = (ctx.now.micros() / 1_000) as u32;
         let at = now.max(member_state(ctx, subject).at + 1);
-        self.change(node, ctx, subject, Standing { at, belief }, NodeId::NOBODY);
+        self.change(node, ctx, subject, MemberState { at, belief }, NodeId::NOBODY);
     }
 
     /// Restores the membership when a process starts.
@@ -96,15 +96,15 @@ impl Dynamo {
         }
         match node.saved.take() {
             Some(saved) => {
-                for (place, standing) in saved.iter().enumerate() {
-                    let belief = if standing.belief == Belief::Dead { Belief::Alive } else { standing.belief };
-                    set_member_state(ctx, NodeId::at(place), Standing { belief, ..*standing }, NodeId::NOBODY);
+                for (index, member_state) in saved.iter().enumerate() {
+                    let belief = if member_state.belief == Belief::Dead { Belief::Alive } else { member_state.belief };
+                    set_member_state(ctx, NodeId::at(index), MemberState { belief, ..*member_state }, NodeId::NOBODY);
                 }
             }
             None => {
                 let all = (1..=self.config.nodes).map(NodeId::new);
-                node.digest ^= all.fold(0, |sum, other| sum ^ self.digest(other, Standing::default()));
-                (1..=self.config.present).for_each(|founder| node.changes.set(NodeId::new(founder), true));
+                node.digest ^= all.fold(0, |sum, other| sum ^ self.digest(other, MemberState::default()));
+                (1..=self.config.present).for_each(|initial_node| node.changes.set(NodeId::new(initial_node), true));
                 // Pick a random writer ID, so that new writes are not mistaken for those made before the disk was lost.
                 node.epoch = ctx.dice.below(super::requests::EPOCHS);
             }
@@ -126,7 +126,7 @@ impl Dynamo {
         }
         if contact != NodeId::NOBODY {
             if member_state(ctx, contact).belief == Belief::Unknown {
-                self.change(node, ctx, contact, Standing { at: 0, belief: Belief::Alive }, NodeId::NOBODY);
+                self.change(node, ctx, contact, MemberState { at: 0, belief: Belief::Alive }, NodeId::NOBODY);
             }
             self.ask(node, ctx, contact, Message::Offer(node.digest), About::Ring);
         }
@@ -192,22 +192,22 @@ impl Dynamo {
     /// Returns this node's full history: its membership records and its updates.
     fn history(&self, node: &Node, ctx: &Ctx<'_>) -> Rc<History> {
         let members = node.changes.union(&[]).map(|subject| (subject, member_state(ctx, subject))).collect();
-        let notes = node.notes.rows().iter().map(Row::told).collect();
-        Rc::new(History { founders: self.config.present, members, notes })
+        let notes = node.notes.rows().iter().map(Row::entry).collect();
+        Rc::new(History { initial_nodes: self.config.present, members, notes })
     }
 
     /// Returns what is missing from another node's full history.
     fn missing_from(&self, node: &Node, ctx: &Ctx<'_>, theirs: &History) -> Rc<History> {
         let known = node.changes.union(&theirs.members).map(|subject| (subject, member_state(ctx, subject)));
-        let members = known.filter(|(subject, standing)| standing.rank() > theirs.standing(*subject).rank());
-        let lacks = |row: &&Row<()>| !theirs.notes.iter().any(|told| told.update.covers(row.update));
-        let notes = node.notes.rows().iter().filter(lacks).map(Row::told);
-        Rc::new(History { founders: 0, members: members.collect(), notes: notes.collect() })
+        let members = known.filter(|(subject, state)| state.rank() > theirs.member_state(*subject).rank());
+        let lacks = |row: &&Row<()>| !theirs.notes.iter().any(|entry| entry.update.covers(row.update));
+        let notes = node.notes.rows().iter().filter(lacks).map(Row::entry);
+        Rc::new(History { initial_nodes: 0, members: members.collect(), notes: notes.collect() })
     }
 
     /// Merges the full history that answered an `Offer`, and sends back the entries that the peer lacks.
     pub(super) fn reconciled(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
-        self.hear(node, ctx, from, theirs);
+        self.merge_history(node, ctx, from, theirs);
         let rest = self.missing_from(node, ctx, theirs);
         if !rest.is_empty() {
             ctx.mark("rest");
@@ -225,21 +225,21 @@ impl Dynamo {
     }
 
     /// Merges the newer entries of a peer's history.
-    pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
+    pub(super) fn merge_history(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
         ctx.mark("merge");
         for subject in node.changes.union(&theirs.members) {
-            let (mine, told) = (member_state(ctx, subject), theirs.standing(subject));
-            if told.rank() <= mine.rank() {
+            let (mine, entry) = (member_state(ctx, subject), theirs.member_state(subject));
+            if entry.rank() <= mine.rank() {
                 continue;
             }
             // Gossip changes only membership. Each node keeps its own view of whether a member is reachable.
-            let belief = match (told.belief, mine.belief) {
+            let belief = match (entry.belief, mine.belief) {
                 (Belief::Left, _) => Belief::Left,
                 (_, Belief::Dead) => Belief::Dead,
                 _ => Belief::Alive,
             };
             ctx.mark("merge").about(subject).belief(belief);
-            self.change(node, ctx, subject, Standing { at: told.at, belief }, from);
+            self.change(node, ctx, subject, MemberState { at: entry.at, belief }, from);
             if subject == ctx.me && belief == Belief::Left {
                 if node.joins {
                     self.decide(node, ctx, ctx.me, Belief::Alive);
@@ -249,19 +249,19 @@ impl Dynamo {
             }
         }
         ctx.commons.gather(ctx.me);
-        theirs.notes.iter().for_each(|told| node.learn(ctx, *told, from, Means::Rumor));
+        theirs.notes.iter().for_each(|entry| node.learn(ctx, *entry, from, Means::Rumor));
     }
 }
 
 impl Node {
     /// Stores an update if it is newer than the local version, and updates the membership digest.
-    pub(super) fn learn(&mut self, ctx: &mut Ctx<'_>, told: Told, from: NodeId, means: Means) {
-        let Some(replaced) = self.notes.take(&told, Keys::ONE, 0, ()) else { return ctx.knew_it() };
-        ctx.mark("merge").newer(told.update, replaced.version());
-        self.digest ^= note_digest(told.update) ^ replaced.0.map_or(0, |row| note_digest(row.update));
-        ctx.note(Note::Learned { update: told.update, held: replaced.version(), from, means });
+    pub(super) fn learn(&mut self, ctx: &mut Ctx<'_>, entry: UpdateEntry, from: NodeId, means: Means) {
+        let Some(replaced) = self.notes.take(&entry, Keys::ONE, 0, ()) else { return ctx.knew_it() };
+        ctx.mark("merge").newer(entry.update, replaced.version());
+        self.digest ^= note_digest(entry.update) ^ replaced.0.map_or(0, |row| note_digest(row.update));
+        ctx.note(Note::Learned { update: entry.update, held: replaced.version(), from, means });
         if means != Means::Own {
-            ctx.note(Note::Needed(told.update));
+            ctx.note(Note::Needed(entry.update));
         }
     }
 }

@@ -4,7 +4,7 @@
 use super::failure_detection::{About, is_member, is_up};
 use super::message::Message;
 use super::{Ctx, Dynamo, Node};
-use crate::kit::ring::place;
+use crate::kit::ring::position;
 use crate::kit::store::{Comparison, Shape};
 use crate::protocol::{Belief, NodeId};
 use std::rc::Rc;
@@ -13,14 +13,14 @@ use std::rc::Rc;
 pub(super) const SHAPE: Shape = (16, 2);
 
 impl Dynamo {
-    /// Iterates over the ring's members clockwise from position `place`, including unreachable ones.
-    pub(super) fn around(&self, ctx: &Ctx<'_>, place: u64) -> impl Iterator<Item = NodeId> {
-        self.config.ring.from(place).filter(|node| is_member(ctx, *node))
+    /// Iterates over the ring's members clockwise from position `index`, including unreachable ones.
+    pub(super) fn around(&self, ctx: &Ctx<'_>, position: u64) -> impl Iterator<Item = NodeId> {
+        self.config.ring.from(position).filter(|node| is_member(ctx, *node))
     }
 
-    /// Returns the N replicas for position `place`, including unreachable ones.
-    fn owners(&self, ctx: &Ctx<'_>, place: u64) -> Vec<NodeId> {
-        self.around(ctx, place).take(self.config.copies as usize).collect()
+    /// Returns the N replicas for position `index`, including unreachable ones.
+    fn owners(&self, ctx: &Ctx<'_>, position: u64) -> Vec<NodeId> {
+        self.around(ctx, position).take(self.config.copies as usize).collect()
     }
 
     /// Turns the carts that this node no longer owns into hints, and sends all hints whose owners are reachable.
@@ -29,7 +29,7 @@ impl Dynamo {
     pub(super) fn hand_on(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let stale = node.hints.take(|owner| super::member_state(ctx, owner).belief == Belief::Left || owner == ctx.me);
         stale.iter().for_each(|(cart, versions)| node.keep(ctx.me, ctx.me, cart, versions));
-        node.carts.sort(ctx.me, &mut node.hints, |cart| self.owners(ctx, place(cart)));
+        node.carts.sort(ctx.me, &mut node.hints, |cart| self.owners(ctx, position(cart)));
         let mut owners: Vec<_> = node.hints.iter().map(|(owner, ..)| owner).collect();
         owners.dedup();
         for owner in owners.into_iter().filter(|owner| is_up(ctx, *owner)).collect::<Vec<_>>() {
@@ -53,7 +53,7 @@ impl Dynamo {
         }
         let any = ctx.dice.below(node.carts.iter().len() as u32) as usize;
         let Some((cart, _)) = node.carts.iter().nth(any) else { return };
-        let token = self.config.ring.token(place(cart));
+        let token = self.config.ring.token(position(cart));
         let mut others = self.owners(ctx, token);
         others.retain(|other| *other != ctx.me && is_up(ctx, *other));
         if !others.is_empty() {
@@ -79,6 +79,6 @@ impl Dynamo {
 
     /// Returns a predicate that selects the carts in the key range that ends at `token`.
     pub(super) fn in_range_of(&self, token: u64) -> impl Fn(&str) -> bool {
-        move |cart| self.config.ring.token(place(cart)) == token
+        move |cart| self.config.ring.token(position(cart)) == token
     }
 }

@@ -41,7 +41,7 @@ impl Config {
         Ok(Self {
             nodes: settings.nodes,
             present: settings::present(settings),
-            seeds: settings.int("seeds").min(settings.founders()),
+            seeds: settings.int("seeds").min(settings.initial_nodes()),
             copies,
             reads: settings.int("r").min(copies),
             writes: settings.int("w").min(copies),

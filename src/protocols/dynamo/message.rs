@@ -1,12 +1,12 @@
 //! Dynamo's messages and their sizes. The paper gives no formats, so this model assumes 16 bytes per membership change
 //! (node, time and kind), and sends keys as strings.
 
-use super::Standing;
+use super::MemberState;
 use super::cart::{Answer, Task};
 use crate::kit::Merge;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::{Comparison, Entry, entry_bytes};
-use crate::kit::table::{HEADER_BYTES, NAME_BYTES, Told};
+use crate::kit::table::{HEADER_BYTES, NAME_BYTES, UpdateEntry};
 use crate::protocol::{Belief, MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
 
@@ -41,11 +41,11 @@ pub enum Message {
 #[derive(Clone, Debug, Default)]
 pub struct History {
     /// Nodes 1 to this number are initial members, unless `members` overrides them.
-    pub founders: u32,
+    pub initial_nodes: u32,
     /// The members whose records differ from the initial ones, sorted by node.
-    pub members: Vec<(NodeId, Standing)>,
+    pub members: Vec<(NodeId, MemberState)>,
     /// Gossiped updates that do not affect ring membership.
-    pub notes: Vec<Told>,
+    pub notes: Vec<UpdateEntry>,
 }
 
 /// Bytes of one membership change on the wire.
@@ -80,9 +80,9 @@ impl Message {
             Self::Found(_, versions) => (5, NUMBER_BYTES + versions.size() as u32),
             Self::Write(_, _, cart) => (6, 2 * NUMBER_BYTES + entry_bytes(std::slice::from_ref(cart))),
             Self::Written(_, cart, _) => (7, 2 * NUMBER_BYTES + name(cart)),
-            Self::Compare(_, told) => {
-                let kind = if matches!(**told, Comparison::Hashes(_)) { 8 } else { 9 };
-                (kind, NUMBER_BYTES + told.bytes())
+            Self::Compare(_, entry) => {
+                let kind = if matches!(**entry, Comparison::Hashes(_)) { 8 } else { 9 };
+                (kind, NUMBER_BYTES + entry.bytes())
             }
         };
         let opens = matches!(self, Self::Offer(_) | Self::Order(..) | Self::Read(..) | Self::Write(..));
@@ -90,7 +90,7 @@ impl Message {
     }
 
     /// Returns the gossiped updates that this message carries.
-    pub fn notes(&self) -> &[Told] {
+    pub fn notes(&self) -> &[UpdateEntry] {
         match self {
             Self::History(history) | Self::Rest(history) => &history.notes,
             _ => &[],
@@ -99,18 +99,18 @@ impl Message {
 
     /// Returns `true` if this message carries `update` or a newer version of it.
     pub fn carries(&self, update: Update) -> bool {
-        self.notes().iter().any(|told| told.update.covers(update))
+        self.notes().iter().any(|entry| entry.update.covers(update))
     }
 
     /// Returns a corrupted copy, with one bit flipped in each update's version, or `None` if it has no history.
-    pub fn poisoned(&self) -> Option<Self> {
-        let poison = |history: &History| {
-            let notes = history.notes.iter().map(Told::poisoned).collect();
+    pub fn corrupted(&self) -> Option<Self> {
+        let corrupt = |history: &History| {
+            let notes = history.notes.iter().map(UpdateEntry::corrupted).collect();
             Rc::new(History { members: history.members.clone(), notes, ..*history })
         };
         match self {
-            Self::History(history) => Some(Self::History(poison(history))),
-            Self::Rest(history) => Some(Self::Rest(poison(history))),
+            Self::History(history) => Some(Self::History(corrupt(history))),
+            Self::Rest(history) => Some(Self::Rest(corrupt(history))),
             _ => None,
         }
     }
@@ -118,10 +118,10 @@ impl Message {
 
 impl History {
     /// Returns the member state of `subject` according to this history.
-    pub fn standing(&self, subject: NodeId) -> Standing {
-        let place = self.members.binary_search_by_key(&subject, |(member, _)| *member);
-        let belief = if subject.number() <= self.founders { Belief::Alive } else { Belief::Unknown };
-        place.map_or(Standing { at: 0, belief }, |place| self.members[place].1)
+    pub fn member_state(&self, subject: NodeId) -> MemberState {
+        let index = self.members.binary_search_by_key(&subject, |(member, _)| *member);
+        let belief = if subject.number() <= self.initial_nodes { Belief::Alive } else { Belief::Unknown };
+        index.map_or(MemberState { at: 0, belief }, |index| self.members[index].1)
     }
 
     /// Returns `true` if this history has no members and no updates.
@@ -131,9 +131,9 @@ impl History {
 
     /// Returns the number of members that this history lists on the wire.
     fn member_count(&self) -> u32 {
-        let overridden = self.members.partition_point(|(member, _)| member.number() <= self.founders);
-        let known = self.members.iter().filter(|(_, standing)| standing.belief != Belief::Unknown).count();
-        self.founders - overridden as u32 + known as u32
+        let overridden = self.members.partition_point(|(member, _)| member.number() <= self.initial_nodes);
+        let known = self.members.iter().filter(|(_, member_state)| member_state.belief != Belief::Unknown).count();
+        self.initial_nodes - overridden as u32 + known as u32
     }
 
     fn bytes(&self) -> u32 {

@@ -61,24 +61,23 @@ pub struct Dynamo {
 }
 
 /// A member's state as seen by one node: its ring membership, when that last changed, and whether it is reachable.
-#[doc(alias = "MemberState")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Standing {
+pub struct MemberState {
     /// The time of the last membership change, in milliseconds by the clock of the node that made it.
     at: u32,
     /// Both `Alive` and `Dead` nodes are ring members. `Dead` means unreachable from this node.
     belief: Belief,
 }
 
-impl From<Standing> for Belief {
-    fn from(standing: Standing) -> Self {
-        standing.belief
+impl From<MemberState> for Belief {
+    fn from(member_state: MemberState) -> Self {
+        member_state.belief
     }
 }
 
-impl From<Standing> for u32 {
-    fn from(standing: Standing) -> Self {
-        standing.at ^ (standing.belief as Self) << 29
+impl From<MemberState> for u32 {
+    fn from(member_state: MemberState) -> Self {
+        member_state.at ^ (member_state.belief as Self) << 29
     }
 }
 
@@ -94,7 +93,7 @@ pub struct Node {
     /// The number of `put` commands at this node, used to vary the default item.
     customers: u32,
     /// The membership view as persisted on disk, while the process is down.
-    saved: Option<Box<[Standing]>>,
+    saved: Option<Box<[MemberState]>>,
     /// A hash of this node's membership history, including its gossiped updates.
     digest: u64,
     changes: changes::Changes,
@@ -129,24 +128,24 @@ pub enum Timer {
     /// Generates a background client request.
     Customer,
     /// Times out the request with this ID, unless it has been answered.
-    Patience(u32),
+    RequestTimeout(u32),
 }
 
 type Ctx<'a> = Context<'a, Dynamo>;
 
 /// Returns the member state of `subject` as seen by this node.
-fn member_state(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
+fn member_state(ctx: &Ctx<'_>, subject: NodeId) -> MemberState {
     ctx.commons.get(ctx.me, subject)
 }
 
 /// Sets the member state of `subject` as seen by this node, and reports any change in a peer's status.
-fn set_member_state(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
+fn set_member_state(ctx: &mut Ctx<'_>, subject: NodeId, state: MemberState, source: NodeId) {
     let before = member_state(ctx, subject);
-    if before != standing {
-        ctx.commons.set(ctx.me, subject, standing);
+    if before != state {
+        ctx.commons.set(ctx.me, subject, state);
     }
-    if before.belief != standing.belief && subject != ctx.me {
-        ctx.note(Note::Believes { subject, belief: standing.belief, source });
+    if before.belief != state.belief && subject != ctx.me {
+        ctx.note(Note::Believes { subject, belief: state.belief, source });
     }
 }
 
@@ -180,13 +179,13 @@ impl Protocol for Dynamo {
     type Node = Node;
     type Message = Message;
     type Timer = Timer;
-    type Commons = Views<Standing>;
+    type Commons = Views<MemberState>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
     }
 
-    fn grow(&self, _: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<Standing>) {
+    fn grow(&self, _: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<MemberState>) {
         commons.add_node();
     }
 
@@ -195,7 +194,7 @@ impl Protocol for Dynamo {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
-        ctx.commons.found(self.config.nodes, self.config.present, Standing { at: 0, belief: Belief::Alive });
+        ctx.commons.found(self.config.nodes, self.config.present, MemberState { at: 0, belief: Belief::Alive });
         node.asked = ctx.dice.below(1 << 30);
         self.enter(node, ctx, how);
         for timer in TURNS {
@@ -206,7 +205,7 @@ impl Protocol for Dynamo {
         }
     }
 
-    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Standing>) {
+    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<MemberState>) {
         node.saved = Some(commons.all(me));
         commons.forget(me);
         (node.joins, node.is_heard) = (false, false);
@@ -223,7 +222,7 @@ impl Protocol for Dynamo {
             Timer::Retry => self.retry(node, ctx),
             Timer::Compare => self.compare(node, ctx),
             Timer::Customer => self.generate_request(node, ctx),
-            Timer::Patience(question) => self.give_up(node, ctx, |awaited| awaited.question == question),
+            Timer::RequestTimeout(question) => self.give_up(node, ctx, |awaited| awaited.question == question),
         }
         if let Some(every) = self.every(timer) {
             ctx.set_timer(every, timer);
@@ -231,13 +230,13 @@ impl Protocol for Dynamo {
     }
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
-        let turn = |says| Alarm::turn(says, self.every(timer).unwrap_or_default());
+        let turn = |payload| Alarm::turn(payload, self.every(timer).unwrap_or_default());
         match timer {
             Timer::Gossip => turn("gossip"),
             Timer::Retry => turn("retry and handoff"),
             Timer::Compare => turn("anti-entropy"),
             Timer::Customer => Alarm::once("client request"),
-            Timer::Patience(_) => Alarm::awaits("request timeout"),
+            Timer::RequestTimeout(_) => Alarm::awaits("request timeout"),
         }
     }
 
@@ -246,7 +245,7 @@ impl Protocol for Dynamo {
             Message::Offer(digest) => self.reconcile(node, ctx, from, *digest),
             Message::Same(digest) => self.agreed(node, ctx, from, *digest == node.digest),
             Message::History(history) => self.reconciled(node, ctx, from, history),
-            Message::Rest(history) => self.hear(node, ctx, from, history),
+            Message::Rest(history) => self.merge_history(node, ctx, from, history),
             Message::Order(request_id, task) => self.coordinate(node, ctx, from, *request_id, task),
             Message::Answer(request_id, answer) => self.finish(node, ctx, from, *request_id, answer),
             Message::Read(job, cart) => ctx.send(from, Message::Found(*job, Rc::new(node.versions(cart)))),
@@ -287,8 +286,8 @@ impl Protocol for Dynamo {
                 _ => self.serve(node, ctx, request),
             },
             _ => {
-                if let Some(told) = node.notes.write((), order, ctx.me, 0, ctx.now) {
-                    node.learn(ctx, told, NodeId::NOBODY, Means::Own);
+                if let Some(entry) = node.notes.write((), order, ctx.me, 0, ctx.now) {
+                    node.learn(ctx, entry, NodeId::NOBODY, Means::Own);
                 }
             }
         }
@@ -299,7 +298,7 @@ impl Protocol for Dynamo {
     }
 
     fn corrupted(&self, message: &Message) -> Option<Message> {
-        message.poisoned()
+        message.corrupted()
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {
@@ -311,11 +310,11 @@ impl Protocol for Dynamo {
         if knows { Knowledge::Removed } else { Knowledge::Susceptible }
     }
 
-    fn belief(&self, commons: &Views<Standing>, observer: NodeId, subject: NodeId) -> Belief {
+    fn belief(&self, commons: &Views<MemberState>, observer: NodeId, subject: NodeId) -> Belief {
         commons.get(observer, subject).belief
     }
 
-    fn census<'a>(&self, commons: &'a Views<Standing>) -> Option<Cow<'a, Census>> {
+    fn census<'a>(&self, commons: &'a Views<MemberState>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
     }
 
@@ -333,9 +332,9 @@ impl Protocol for Dynamo {
     }
 
     /// Returns this node's ranges, including those that it takes over from unreachable nodes.
-    fn ranges(&self, me: NodeId, _: &Node, commons: &Views<Standing>) -> Vec<(Range, bool)> {
-        let standing_of = commons.seen_by(me);
-        let parts = self.config.ring.parts(me, |other| standing_of(other).belief == Belief::Alive);
+    fn ranges(&self, me: NodeId, _: &Node, commons: &Views<MemberState>) -> Vec<(Range, bool)> {
+        let member_state_of = commons.seen_by(me);
+        let parts = self.config.ring.parts(me, |other| member_state_of(other).belief == Belief::Alive);
         parts.into_iter().map(|part| (part, true)).collect()
     }
 
@@ -360,11 +359,11 @@ impl Protocol for Dynamo {
         node.silent.iter().for_each(|silent| hasher.add(u64::from(silent.number())));
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Standing>, hasher: &mut Fingerprint) {
+    fn fingerprint_commons(&self, commons: &Views<MemberState>, hasher: &mut Fingerprint) {
         commons.fingerprint(hasher);
     }
 
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Standing>) -> usize {
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<MemberState>) -> usize {
         nodes.map(Node::size).sum::<usize>() + commons.size()
     }
 }
@@ -379,7 +378,7 @@ impl Dynamo {
             Timer::Compare => Some(config.repair),
             Timer::Customer if config.requests == 0 => None,
             Timer::Customer => Some(Duration::from_micros(1_000_000 / u64::from(config.requests))),
-            Timer::Patience(_) => None,
+            Timer::RequestTimeout(_) => None,
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Describes Dynamo for drawing.
 
-use super::cart::Wish;
+use super::cart::CartOp;
 use super::handover::SHAPE;
-use super::{Dynamo, Message, Node, Standing, listing};
+use super::{Dynamo, MemberState, Message, Node, listing};
 use crate::kit::cards::{self, StoredRows};
-use crate::kit::ring::place;
+use crate::kit::ring::position;
 use crate::kit::shop::ITEMS;
 use crate::kit::table::Keys;
 use crate::kit::views::Views;
@@ -56,14 +56,14 @@ impl Reporter<Self> for Dynamo {
             Message::Offer(hash) | Message::Same(hash) => Card::new([Row::detail("Hash", short_hash(*hash))]),
             Message::History(history) | Message::Rest(history) => {
                 let members =
-                    (1..=self.config.nodes).map(NodeId::new).filter(|node| is_member(history.standing(*node)));
+                    (1..=self.config.nodes).map(NodeId::new).filter(|node| is_member(history.member_state(*node)));
                 let members = Row::new("Ring members", members.map(Item::new).collect());
                 cards::updates(&history.notes, Keys::ONE).with([Row { section: Section::Members, ..members }])
             }
-            Message::Order(_, task) => cards::key(&task.cart).with(match task.wish {
-                Wish::Look => None,
-                Wish::Put(items) => Some(Row::new("Add", cards::shop_items(items))),
-                Wish::Take(items) => Some(Row::new("Remove", cards::shop_items(items))),
+            Message::Order(_, task) => cards::key(&task.cart).with(match task.cart_op {
+                CartOp::Look => None,
+                CartOp::Put(items) => Some(Row::new("Add", cards::shop_items(items))),
+                CartOp::Take(items) => Some(Row::new("Remove", cards::shop_items(items))),
             }),
             Message::Answer(_, answer) => {
                 Card::new([Row::new("Value", cards::shop_items(answer.holds)), Row::detail("Replies", answer.answers)])
@@ -93,18 +93,18 @@ impl Reporter<Self> for Dynamo {
         node.hints.owners(key)
     }
 
-    fn placement(&self, me: NodeId, node: &Node, commons: &Views<Standing>, key: &str) -> Option<Placement> {
+    fn placement(&self, me: NodeId, node: &Node, commons: &Views<MemberState>, key: &str) -> Option<Placement> {
         // A node that is down has its view only on disk.
         let lists = |other: &NodeId| match &node.saved {
             Some(saved) => saved.get(other.index()).copied().is_some_and(is_member),
             None => is_member(commons.get(me, *other)),
         };
-        let members = self.config.ring.from(place(key)).filter(lists);
+        let members = self.config.ring.from(position(key)).filter(lists);
         Some(Placement::new(members, self.config.copies))
     }
 
-    fn merkle(&self, node: &Node, _: &Views<Standing>, _: NodeId, key: &str) -> Option<Merkle> {
-        let token = self.config.ring.token(place(key));
+    fn merkle(&self, node: &Node, _: &Views<MemberState>, _: NodeId, key: &str) -> Option<Merkle> {
+        let token = self.config.ring.token(position(key));
         Some(node.carts.report(SHAPE, token, &self.in_range_of(token)))
     }
 
@@ -135,6 +135,6 @@ impl Reporter<Self> for Dynamo {
     }
 }
 
-fn is_member(standing: Standing) -> bool {
-    matches!(standing.belief, Belief::Alive | Belief::Dead)
+fn is_member(member_state: MemberState) -> bool {
+    matches!(member_state.belief, Belief::Alive | Belief::Dead)
 }

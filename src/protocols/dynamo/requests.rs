@@ -4,12 +4,12 @@
 //! first N reachable nodes on the ring and waits for R replies. For an update, it then writes and waits for W acks. A
 //! fallback node stores a hint for each replica that is down. After a plain read, stale replicas are repaired.
 
-use super::cart::{Answer, Task, Wish};
+use super::cart::{Answer, CartOp, Task};
 use super::failure_detection::{About, is_up};
 use super::message::Message;
 use super::{Ctx, Dynamo, Node};
 use crate::kit::quorum::Quorum;
-use crate::kit::ring::place;
+use crate::kit::ring::position;
 use crate::kit::siblings::{Merged, Siblings};
 use crate::kit::store::Entry;
 use crate::kit::{Merge, Stored, Value};
@@ -53,8 +53,8 @@ impl Node {
     }
 
     fn take_job(&mut self, number: u32) -> Option<Job> {
-        let place = self.jobs.iter().position(|job| job.number == number)?;
-        Some(self.jobs.swap_remove(place))
+        let index = self.jobs.iter().position(|job| job.number == number)?;
+        Some(self.jobs.swap_remove(index))
     }
 }
 
@@ -83,7 +83,7 @@ impl Dynamo {
         node.asked = node.asked.wrapping_add(1);
         let number = node.asked;
         if task.is_commanded {
-            let written = (task.wish != Wish::Look).then(|| task.wish.change(0));
+            let written = (task.cart_op != CartOp::Look).then(|| task.cart_op.change(0));
             node.requests.begin(number, &task.cart, written, ctx.steady);
         }
         node.pending.push(PendingRequest { number, task: Rc::new(task) });
@@ -96,19 +96,19 @@ impl Dynamo {
         let Some(request) = node.pending.iter().find(|request| request.number == number) else { return };
         let task = request.task.clone();
         ctx.mark("request");
-        match self.keepers(ctx, &task.cart) {
-            keepers if keepers.is_empty() || keepers.contains(&ctx.me) => {
+        match self.targets(ctx, &task.cart) {
+            targets if targets.is_empty() || targets.contains(&ctx.me) => {
                 self.coordinate(node, ctx, ctx.me, number, &task);
             }
-            keepers => {
+            targets => {
                 ctx.mark("forward");
-                self.ask(node, ctx, keepers[0], Message::Order(number, task), About::Forwarded(number));
+                self.ask(node, ctx, targets[0], Message::Order(number, task), About::Forwarded(number));
             }
         }
     }
 
     /// Returns the nodes that currently serve a cart: the first N reachable candidates in ring order.
-    fn keepers(&self, ctx: &Ctx<'_>, cart: &str) -> Vec<NodeId> {
+    fn targets(&self, ctx: &Ctx<'_>, cart: &str) -> Vec<NodeId> {
         let up = self.candidates(ctx, cart).filter(|peer| is_up(ctx, *peer));
         up.take(self.config.copies as usize).collect()
     }
@@ -116,7 +116,7 @@ impl Dynamo {
     /// Returns the nodes that may serve a cart: its replicas and then, under hinted handoff, the fallback nodes.
     fn candidates(&self, ctx: &Ctx<'_>, cart: &str) -> impl Iterator<Item = NodeId> {
         let limit = if self.config.hinted_handoff { usize::MAX } else { self.config.copies as usize };
-        self.around(ctx, place(cart)).take(limit)
+        self.around(ctx, position(cart)).take(limit)
     }
 
     /// Starts coordinating a request, beginning with its read phase.
@@ -141,35 +141,35 @@ impl Dynamo {
             written: None,
             is_done: false,
         };
-        self.ask_keepers(node, ctx, job);
+        self.ask_targets(node, ctx, job);
     }
 
     /// Sends the current phase's read or write to the replicas and fallbacks that have not been asked yet.
     ///
     /// A coordinator that does not serve the cart counts itself as a replica, and hands its copy off later. Without
     /// hinted handoff, it does so only if a real replica is reachable.
-    fn ask_keepers(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
+    fn ask_targets(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         let (me, cart) = (ctx.me, job.task.cart.clone());
-        let keepers = self.keepers(ctx, &cart);
-        let fallback = (!keepers.contains(&me) && (self.config.hinted_handoff || !keepers.is_empty())).then_some(me);
+        let targets = self.targets(ctx, &cart);
+        let fallback = (!targets.contains(&me) && (self.config.hinted_handoff || !targets.is_empty())).then_some(me);
         let others = self.candidates(ctx, &cart).filter(|peer| Some(*peer) != fallback);
         let around = fallback.into_iter().chain(others);
-        let keepers = job.quorum.fill(around, self.config.copies, |peer| is_up(ctx, peer));
-        for keeper in keepers {
-            ctx.mark(if job.written.is_some() { "write" } else { "read" }).about(keeper.node);
-            match (&job.written, keeper.node == me) {
+        let targets = job.quorum.fill(around, self.config.copies, |peer| is_up(ctx, peer));
+        for target in targets {
+            ctx.mark(if job.written.is_some() { "write" } else { "read" }).about(target.node);
+            match (&job.written, target.node == me) {
                 (None, true) => job.read_from(me, &node.versions(&cart)),
                 (Some(written), true) => {
-                    node.keep(me, keeper.owner, &cart, &written.1);
+                    node.keep(me, target.owner, &cart, &written.1);
                     job.quorum.answer(me);
                 }
                 (None, false) => {
                     let read = Message::Read(job.number, cart.clone());
-                    self.ask(node, ctx, keeper.node, read, About::Job(job.number));
+                    self.ask(node, ctx, target.node, read, About::Job(job.number));
                 }
                 (Some(written), false) => {
-                    let write = Message::Write(job.number, keeper.owner, written.clone());
-                    self.ask(node, ctx, keeper.node, write, About::Job(job.number));
+                    let write = Message::Write(job.number, target.owner, written.clone());
+                    self.ask(node, ctx, target.node, write, About::Job(job.number));
                 }
             }
         }
@@ -192,7 +192,7 @@ impl Dynamo {
             job.mark(ctx, if job.written.is_some() { "await acks" } else { "await replies" }, !proceeds);
         }
         if !job.is_done && proceeds {
-            if job.written.is_none() && job.task.wish != Wish::Look {
+            if job.written.is_none() && job.task.cart_op != CartOp::Look {
                 return self.write(node, ctx, job);
             }
             job.is_done = true;
@@ -210,7 +210,7 @@ impl Dynamo {
         let cart = job.task.cart.clone();
         let mut versions = node.versions(&cart);
         versions.merge(&job.read);
-        versions.write(node.writer(ctx.me), &job.read.context(), job.task.wish.change(job.held()));
+        versions.write(node.writer(ctx.me), &job.read.context(), job.task.cart_op.change(job.held()));
         if job.task.is_commanded {
             node.requests.add_version(job.client, job.request_id, versions.version(node.writer(ctx.me), ctx.true_time));
         }
@@ -218,7 +218,7 @@ impl Dynamo {
         job.number = node.asked;
         job.quorum = Quorum::new(self.config.writes);
         job.written = Some(Rc::new((cart, versions)));
-        self.ask_keepers(node, ctx, job);
+        self.ask_targets(node, ctx, job);
     }
 
     /// Delivers the result to the node that accepted the client request.
@@ -226,7 +226,7 @@ impl Dynamo {
         let held = job.held();
         let answer = Answer {
             held,
-            holds: job.task.wish.change(held),
+            holds: job.task.cart_op.change(held),
             versions: job.read.values().count() as u32,
             answers: job.quorum.answers() as u32,
             is_done: job.quorum.is_met(),
@@ -323,7 +323,7 @@ impl Dynamo {
     pub(super) fn go_on_without(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         match node.take_job(number) {
             Some(job) if job.is_done && job.written.is_none() => self.advance_job(node, ctx, job),
-            Some(job) => self.ask_keepers(node, ctx, job),
+            Some(job) => self.ask_targets(node, ctx, job),
             None => {}
         }
     }
@@ -347,15 +347,15 @@ fn mark_merge(ctx: &mut Ctx<'_>, merged: Merged, versions: &Siblings) {
 impl Node {
     /// Completes a client request, and reports the result if a user's command made it.
     fn complete_request(&mut self, ctx: &mut Ctx<'_>, number: u32, answer: &Answer) {
-        if let Some(place) = self.pending.iter().position(|request| request.number == number) {
-            let request = self.pending.swap_remove(place);
+        if let Some(index) = self.pending.iter().position(|request| request.number == number) {
+            let request = self.pending.swap_remove(index);
             if request.task.is_commanded {
                 if answer.is_done {
                     self.requests.succeed(number, answer.held, ctx.steady);
                 } else {
                     self.requests.fail(number, ctx.steady);
                 }
-                ctx.say(answer.sentence(&request.task));
+                ctx.reply(answer.sentence(&request.task));
             }
         }
     }

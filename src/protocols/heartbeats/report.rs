@@ -1,7 +1,7 @@
 //! Describes gossiped heartbeats for drawing.
 
-use super::{Detector, Heartbeats, List, Node, Verdict, listing};
-use crate::kit::phi::{self, Rhythm};
+use super::{Detector, Heartbeats, List, Node, PeerStatus, listing};
+use crate::kit::phi::{self, ArrivalWindow};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::Measure::{DetectionTime, FalseAlarms};
@@ -68,23 +68,25 @@ impl Reporter<Self> for Heartbeats {
         &self,
         _: NodeId,
         node: &Node,
-        _: &Views<Verdict>,
+        _: &Views<PeerStatus>,
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
         Some(("heartbeat", node.count(member).beats))
     }
 
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
-        let rhythm = node.members.get(subject.index())?.rhythm;
+        let arrival_window = node.members.get(subject.index())?.arrival_window;
         Some(match self.detector {
-            Detector::Timeout(_) => rhythm.reading(clocks.steady, |rhythm, now| rhythm.silence(now).seconds()),
-            Detector::Normal(_) => rhythm.reading(clocks.steady, Rhythm::normal),
-            Detector::Exponential(_) => rhythm.reading(clocks.steady, Rhythm::exponential),
+            Detector::Timeout(_) => {
+                arrival_window.reading(clocks.steady, |arrival_window, now| arrival_window.silence(now).seconds())
+            }
+            Detector::Normal(_) => arrival_window.reading(clocks.steady, ArrivalWindow::normal),
+            Detector::Exponential(_) => arrival_window.reading(clocks.steady, ArrivalWindow::exponential),
         })
     }
 
     fn heartbeat_age(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Duration> {
-        Some(node.members.get(subject.index())?.rhythm.silence(clocks.steady))
+        Some(node.members.get(subject.index())?.arrival_window.silence(clocks.steady))
     }
 
     /// Returns the progress of the node's timeouts, for display. An expired timeout stays listed for one more interval,
@@ -95,10 +97,12 @@ impl Reporter<Self> for Heartbeats {
         let waits = peers.filter_map(|(peer, member)| {
             let (label, limit) = match self.detector {
                 Detector::Timeout(timeout) => ("heartbeat timeout", timeout),
-                Detector::Normal(_) => ("phi threshold", member.rhythm.normal_limit(deviations)),
-                Detector::Exponential(threshold) => ("phi threshold", member.rhythm.exponential_limit(threshold)),
+                Detector::Normal(_) => ("phi threshold", member.arrival_window.normal_limit(deviations)),
+                Detector::Exponential(threshold) => {
+                    ("phi threshold", member.arrival_window.exponential_limit(threshold))
+                }
             };
-            let silence = member.rhythm.silence(clocks.steady);
+            let silence = member.arrival_window.silence(clocks.steady);
             (silence <= limit + self.interval).then(|| Wait::running(label, peer, limit, silence))
         });
         Progress::new(waits, [])

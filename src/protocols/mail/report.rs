@@ -42,7 +42,7 @@ impl Reporter<Self> for Mail {
 
     fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
         Some(match message {
-            Message::Mail(told) => cards::updates(std::slice::from_ref(told), self.replicas.keys),
+            Message::Mail(entry) => cards::updates(std::slice::from_ref(entry), self.replicas.keys),
             Message::Repair(repair) => self.replicas.exchange.card(repair),
         })
     }

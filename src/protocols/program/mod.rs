@@ -138,7 +138,7 @@ impl Protocol for Program {
 
     /// Returns the protocol unchanged after a settings change, because none of its own settings can change during a
     /// run.
-    fn turned(&self, _: &Settings) -> Result<Self, Problem> {
+    fn reconfigured(&self, _: &Settings) -> Result<Self, Problem> {
         Ok(self.clone())
     }
 
@@ -217,7 +217,7 @@ impl Protocol for Program {
 
     fn carries(&self, message: &Message, update: Update) -> bool {
         let mut carries = false;
-        message.data.numbers(&mut |key, number| carries |= news(key, number).is_some_and(|told| told.covers(update)));
+        message.data.numbers(&mut |key, number| carries |= news(key, number).is_some_and(|entry| entry.covers(update)));
         carries
     }
 

@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 /// The maximum length of a stored line of output, in characters.
-const LONGEST_LINE: usize = 200;
+const MAX_LINE_BYTES: usize = 200;
 /// How many lines of one call reach the log or the terminal.
 const MAX_LINES_PER_CALL: u32 = 100;
 
@@ -68,9 +68,9 @@ impl Host for Port<'_, '_> {
             return self.ctx.choose(count as u32).iter().map(number).collect();
         }
         let mut peers: Vec<_> = self.ctx.topology.neighbours(self.ctx.me).collect();
-        for place in 0..count.min(degree) {
-            let other = place + self.ctx.dice.below((degree - place) as u32) as usize;
-            peers.swap(place, other);
+        for index in 0..count.min(degree) {
+            let other = index + self.ctx.dice.below((degree - index) as u32) as usize;
+            peers.swap(index, other);
         }
         peers.iter().take(count).map(number).collect()
     }
@@ -87,14 +87,14 @@ impl Host for Port<'_, '_> {
         if self.printed.len() == PRINTED {
             self.printed.remove(0);
         }
-        self.printed.push(line.chars().take(LONGEST_LINE).collect::<String>().into());
+        self.printed.push(line.chars().take(MAX_LINE_BYTES).collect::<String>().into());
         if self.program.monitor.is_some() {
             return;
         }
         for line in line.split('\n') {
             match self.usage.lines.cmp(&MAX_LINES_PER_CALL) {
-                Ordering::Less => self.ctx.say(one_line(line)),
-                Ordering::Equal => self.ctx.say("(further output of this call omitted)"),
+                Ordering::Less => self.ctx.reply(one_line(line)),
+                Ordering::Equal => self.ctx.reply("(further output of this call omitted)"),
                 Ordering::Greater => return,
             }
             self.usage.lines += 1;

@@ -68,7 +68,7 @@ pub struct Node {
 #[derive(Clone, Debug, Default)]
 #[doc(alias = "shared storage")]
 pub struct Commons {
-    views: Views<Opinion>,
+    views: Views<PeerStatus>,
     /// The updates seen so far. The first node to report one counts as its writer, even if the real write came before
     /// the recording began.
     written: BTreeSet<Update>,
@@ -77,18 +77,17 @@ pub struct Commons {
 
 /// A peer's membership status, as one node sees it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(alias = "peer status")]
-pub struct Opinion(Belief);
+pub struct PeerStatus(Belief);
 
-impl From<Opinion> for Belief {
-    fn from(Opinion(belief): Opinion) -> Self {
+impl From<PeerStatus> for Belief {
+    fn from(PeerStatus(belief): PeerStatus) -> Self {
         belief
     }
 }
 
-impl From<Opinion> for u32 {
-    fn from(opinion: Opinion) -> Self {
-        opinion.0 as Self
+impl From<PeerStatus> for u32 {
+    fn from(status: PeerStatus) -> Self {
+        status.0 as Self
     }
 }
 
@@ -150,7 +149,7 @@ impl Protocol for Recorded {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
-        ctx.commons.views.found(self.nodes, self.nodes, Opinion::default());
+        ctx.commons.views.found(self.nodes, self.nodes, PeerStatus::default());
         node.done = self.recording.borrow().before(ctx.me, ctx.now);
         ctx.set_timer(Duration::ZERO, Next);
     }
@@ -194,7 +193,7 @@ impl Protocol for Recorded {
 
     fn order(&self, _: &mut Node, _: &mut Ctx<'_>, _: Order<'_>) {}
 
-    fn turned(&self, _: &Settings) -> Result<Self, Problem> {
+    fn reconfigured(&self, _: &Settings) -> Result<Self, Problem> {
         Ok(self.clone())
     }
 
@@ -204,7 +203,7 @@ impl Protocol for Recorded {
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {
-        message.tells.iter().any(|told| told.covers(update))
+        message.tells.iter().any(|entry| entry.covers(update))
     }
 
     fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
@@ -319,9 +318,10 @@ impl Recorded {
                     ctx.note(Note::Spreading(false));
                 }
                 StateChange::Believes(subject, belief, source)
-                    if subject.number() <= self.nodes && ctx.commons.views.get(ctx.me, subject) != Opinion(belief) =>
+                    if subject.number() <= self.nodes
+                        && ctx.commons.views.get(ctx.me, subject) != PeerStatus(belief) =>
                 {
-                    ctx.commons.views.set(ctx.me, subject, Opinion(belief));
+                    ctx.commons.views.set(ctx.me, subject, PeerStatus(belief));
                     node.note(ctx, Note::Believes { subject, belief, source }, origin);
                 }
                 _ => {}
@@ -332,14 +332,14 @@ impl Recorded {
 
 impl Node {
     fn learn(&mut self, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means, origin: Origin) {
-        let place = self.known.binary_search_by_key(&update.subject, |known| known.subject);
-        let held = place.map_or(0, |place| self.known[place].version);
+        let index = self.known.binary_search_by_key(&update.subject, |known| known.subject);
+        let held = index.map_or(0, |index| self.known[index].version);
         if held >= update.version {
             return;
         }
-        match place {
-            Ok(place) => self.known[place] = update,
-            Err(place) => self.known.insert(place, update),
+        match index {
+            Ok(index) => self.known[index] = update,
+            Err(index) => self.known.insert(index, update),
         }
         let from = if means == Means::Own { NodeId::NOBODY } else { from };
         self.note(ctx, Note::Learned { update, held, from, means }, origin);

@@ -100,9 +100,9 @@ impl Recording {
         &self.text
     }
 
-    /// Returns the event of `node` with index `place`.
-    pub fn line(&self, node: NodeId, place: usize) -> Option<&Line> {
-        self.nodes.get(node.index())?.get(place)
+    /// Returns the event of `node` with index `index`.
+    pub fn line(&self, node: NodeId, position: usize) -> Option<&Line> {
+        self.nodes.get(node.index())?.get(position)
     }
 
     /// Returns the number of events of `node` before time `at`.

@@ -1,7 +1,7 @@
 //! Formats the events that a real node reports, one line each. A recording prefixes each line with the time and the
 //! node number.
 
-use crate::protocol::{Belief, Effectiveness, Means, NodeId, Note, Update};
+use crate::protocol::{Belief, DeliveryResult, Means, NodeId, Note, Update};
 use std::fmt::Write;
 
 pub(super) fn name(update: Update) -> String {
@@ -37,9 +37,12 @@ pub fn sends(to: NodeId, (kind, bytes): (u8, u32), tells: &[Update]) -> String {
 
 /// Formats a `hears` line: the receipt of the message that `from` sent at time `sent`, with its effects.
 #[doc(alias = "receive")]
-pub fn hears(from: u32, sent: u64, effect: Effectiveness, notes: &[Note]) -> String {
-    let effects =
-        [(Effectiveness::USEFUL, "useful"), (Effectiveness::REDUNDANT, "known"), (Effectiveness::REFUSED, "refused")];
+pub fn hears(from: u32, sent: u64, effect: DeliveryResult, notes: &[Note]) -> String {
+    let effects = [
+        (DeliveryResult::USEFUL, "useful"),
+        (DeliveryResult::REDUNDANT, "known"),
+        (DeliveryResult::REFUSED, "refused"),
+    ];
     let effect = effects.iter().find(|(thing, _)| effect.has(*thing)).map_or("heard", |(_, word)| word);
     with_notes(format!("hears {from} {sent} {effect}"), notes)
 }

@@ -7,7 +7,7 @@
 use super::Millis;
 use super::message::{Name, Names};
 use super::node_set::NodeSet;
-use crate::kit::snug::{give_back, make_room};
+use crate::kit::capacity::{reserve_one, shrink};
 use crate::protocol::NodeId;
 use std::ops::Range;
 use std::rc::Rc;
@@ -92,7 +92,7 @@ impl Reports {
         missed.iter().for_each(|name| self.counts.add(name.node()));
         self.strike(said.clone(), || missed.iter().map(|name| name.node()).collect());
         self.reporters.insert(by);
-        make_room(&mut self.all);
+        reserve_one(&mut self.all);
         self.all.insert(said.start, Report { by, at, missed: missed.clone() });
     }
 
@@ -115,7 +115,7 @@ impl Reports {
                 report.missed.iter().for_each(|name| self.counts.take(name.node()));
             }
             self.oldest = self.all.iter().map(|report| report.at).min().unwrap_or(Millis::MAX);
-            give_back(&mut self.all);
+            shrink(&mut self.all);
         }
     }
 

@@ -14,7 +14,7 @@ use super::Millis;
 use super::node_set::NodeSet;
 use super::send_buffer::SendBuffers;
 use super::valkey::Throttle;
-use crate::kit::snug::give_back;
+use crate::kit::capacity::shrink;
 use crate::protocol::{Connection, NodeId};
 use crate::time::Duration;
 
@@ -70,7 +70,7 @@ pub struct Links {
 
 impl Links {
     /// Returns the index in `young` of the link to `to`, or the index at which to insert it.
-    fn place(&self, to: NodeId) -> Result<usize, usize> {
+    fn index_of(&self, to: NodeId) -> Result<usize, usize> {
         self.young.binary_search_by_key(&to, Link::to)
     }
 
@@ -126,10 +126,10 @@ impl Links {
     pub fn set(&mut self, to: NodeId, state: State, since: Millis) {
         let link = Link { to: to.number() as u16, tries: 1, since };
         let is_there = matches!(state, State::Opening | State::Up);
-        match (self.place(to), is_there) {
-            (Ok(place), true) => self.young[place] = link,
-            (Err(place), true) => self.young.insert(place, link),
-            (Ok(place), false) => _ = self.young.remove(place),
+        match (self.index_of(to), is_there) {
+            (Ok(index), true) => self.young[index] = link,
+            (Err(index), true) => self.young.insert(index, link),
+            (Ok(index), false) => _ = self.young.remove(index),
             (Err(_), false) => {}
         }
         self.buffers.drain(to, |_| {});
@@ -183,7 +183,7 @@ impl Links {
                 asked.insert(link.to());
             }
         }
-        give_back(&mut self.young);
+        shrink(&mut self.young);
         asked.iter().for_each(ask);
     }
 

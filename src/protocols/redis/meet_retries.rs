@@ -4,7 +4,7 @@
 //! PONG reports this instead.
 
 use super::links::State;
-use super::message::Greeting;
+use super::message::PingKind;
 use super::{Ctx, Millis, Node, Redis};
 use crate::protocol::NodeId;
 
@@ -46,7 +46,7 @@ impl Redis {
             }
         }
         for peer in due {
-            self.greet(node, ctx, peer, Greeting::Meet);
+            self.send_ping(node, ctx, peer, PingKind::Meet);
         }
     }
 }

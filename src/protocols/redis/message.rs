@@ -24,7 +24,7 @@ pub struct Header {
     /// The sender's replication offset.
     pub offset: u32,
     /// Whether automatic failover is disabled on the sender.
-    pub abstains: bool,
+    pub no_failover: bool,
     /// Whether the sender has paused writes for a manual failover, so that a replica can catch up.
     pub paused: bool,
     /// Whether the sender has marked its master FAIL. Only Valkey 9 uses this.
@@ -102,7 +102,7 @@ impl Rumor {
 
 /// The type of a packet that carries a gossip section.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Greeting {
+pub enum PingKind {
     Ping,
     /// The answer to a ping or meet, on the same link.
     Pong,
@@ -118,7 +118,7 @@ pub enum Message {
     /// A TCP SYN. `Accept` is the SYN-ACK.
     Connect,
     Accept,
-    Greeting(Greeting, Header, Gossip),
+    PingKind(PingKind, Header, Gossip),
     /// Announces that these nodes are FAIL. Stands for one packet per node, all sent together.
     Fail(Header, Rc<[NodeId]>),
     /// A replica's vote request. The flag marks a manual failover, for which the master need not have failed.
@@ -178,7 +178,7 @@ impl Message {
         match self {
             Self::Connect => Connection::CONTROL_SEGMENT,
             Self::Accept => Connection::CONTROL_SEGMENT.reply(),
-            Self::Greeting(Greeting::Pong, ..) => LINK.reply(),
+            Self::PingKind(PingKind::Pong, ..) => LINK.reply(),
             Self::Stream(_) => REPLICATION,
             Self::Query(..) => LINK.channel(2),
             _ => LINK.nagle(version < Version::Valkey81),
@@ -188,11 +188,11 @@ impl Message {
     /// Returns the message's kind and size on the wire.
     pub fn wire(&self) -> Wire {
         let (kind, payload) = match self {
-            Self::Greeting(greeting, _, Gossip { rumors, suspects, bans, .. }) => {
-                let kind = match greeting {
-                    Greeting::Ping => 0,
-                    Greeting::Pong | Greeting::Announcement => 1,
-                    Greeting::Meet => 2,
+            Self::PingKind(ping_kind, _, Gossip { rumors, suspects, bans, .. }) => {
+                let kind = match ping_kind {
+                    PingKind::Ping => 0,
+                    PingKind::Pong | PingKind::Announcement => 1,
+                    PingKind::Meet => 2,
                 };
                 let bans = bans.as_ref().map_or(0, |bans| bans.len() as u32);
                 (kind, HEADER + RUMOR * (rumors.len() + suspects.len()) as u32 + BAN * bans)

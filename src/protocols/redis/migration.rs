@@ -44,13 +44,13 @@ impl Redis {
     fn survey(&self, last: &Survey, ctx: &Ctx<'_>, now: Millis) -> Survey {
         let copies = self.copies(ctx);
         let is_orphan = |master: &NodeId| {
-            let standing = table_entry(ctx, *master);
-            let is_there = !matches!(standing.belief, Belief::Unknown | Belief::Dead);
-            is_there && standing.is_master() && copies[master.index()] == 0 && self.config.had_replicas(*master)
+            let peer_entry = table_entry(ctx, *master);
+            let is_there = !matches!(peer_entry.belief, Belief::Unknown | Belief::Dead);
+            is_there && peer_entry.is_master() && copies[master.index()] == 0 && self.config.had_replicas(*master)
         };
         let since = |master: NodeId| {
-            let place = last.orphans.binary_search_by_key(&master, |(orphan, _)| *orphan);
-            place.map_or((master, now), |place| last.orphans[place])
+            let position = last.orphans.binary_search_by_key(&master, |(orphan, _)| *orphan);
+            position.map_or((master, now), |position| last.orphans[position])
         };
         let max_copies = copies.iter().copied().max().unwrap_or(0);
         Survey {
@@ -64,9 +64,9 @@ impl Redis {
     fn copies(&self, ctx: &Ctx<'_>) -> Vec<u32> {
         let mut copies = vec![0; self.config.nodes as usize];
         for other in self.everybody() {
-            let standing = table_entry(ctx, other);
-            if !standing.is_master() && !matches!(standing.belief, Belief::Unknown | Belief::Dead) {
-                copies[standing.master().index()] += 1;
+            let peer_entry = table_entry(ctx, other);
+            if !peer_entry.is_master() && !matches!(peer_entry.belief, Belief::Unknown | Belief::Dead) {
+                copies[peer_entry.master().index()] += 1;
             }
         }
         copies
@@ -76,10 +76,10 @@ impl Redis {
     /// replicas.
     fn is_first(&self, ctx: &Ctx<'_>, copies: &[u32], max_copies: u32) -> bool {
         let is_rival = |other: &NodeId| {
-            let standing = table_entry(ctx, *other);
-            standing.belief != Belief::Unknown
-                && !standing.is_master()
-                && copies[standing.master().index()] == max_copies
+            let peer_entry = table_entry(ctx, *other);
+            peer_entry.belief != Belief::Unknown
+                && !peer_entry.is_master()
+                && copies[peer_entry.master().index()] == max_copies
         };
         self.everybody().find(is_rival) == Some(ctx.me)
     }

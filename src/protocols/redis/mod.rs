@@ -24,7 +24,7 @@
 //! | `state` | `clusterUpdateState` | when a node rejects clients |
 //! | `joining`, `meet_retries` | `clusterStartHandshake`, the blacklist | `CLUSTER MEET` and `FORGET` |
 //! | `client` | `clusterCommand`, `getNodeByQuery` | operator commands and key lookups |
-//! | `standings`, `peers` | `clusterNode` | flags and timestamps for each peer |
+//! | `peer_table`, `peers` | `clusterNode` | flags and timestamps for each peer |
 //! | `valkey` | Valkey's `cluster_legacy.c` | how Valkey differs |
 //! | `message` | `cluster.h` | packets and their sizes |
 //!
@@ -49,12 +49,12 @@ mod meet_retries;
 mod message;
 mod migration;
 mod node_set;
+mod peer_table;
 mod peers;
 mod progress;
 mod report;
 mod send_buffer;
 mod slots;
-mod standings;
 mod state;
 mod valkey;
 mod view;
@@ -76,9 +76,9 @@ use links::Links;
 use meet_retries::MeetRetries;
 use message::{Message, Names};
 use migration::Survey;
+use peer_table::{Flags, PeerEntry, PeerTable};
 use peers::Peers;
 use slots::{Common, Slots};
-use standings::{Flags, Standing, Standings};
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -101,7 +101,7 @@ pub struct Redis {
 #[derive(Clone, Debug, Default)]
 #[doc(alias = "shared storage")]
 pub struct Commons {
-    standings: Standings,
+    peer_table: PeerTable,
     slots: Common,
 }
 
@@ -135,9 +135,9 @@ pub struct Node {
     slots: Rc<Slots>,
     /// The cluster state as this node sees it, which determines whether it serves clients.
     state: state::State,
-    /// The replication offset. `fed` is when this node last received replication traffic or, as a master, sent it.
+    /// The replication offset. `last_replicated` is when this node last received replication traffic or, as a master, sent it.
     offset: u32,
-    fed: Millis,
+    last_replicated: Millis,
     /// When this node began waiting for a full sync, or `None` once it has the data.
     sync_pending_since: Option<Millis>,
     election: Election,
@@ -149,7 +149,7 @@ pub struct Node {
     /// The latest version of each published message delivered to this node's subscribers, by subject.
     heard: Vec<(NodeId, u32)>,
     /// The contents of `nodes.conf`. Set only while the process is down.
-    saved: Option<Rc<[Standing]>>,
+    saved: Option<Rc<[PeerEntry]>>,
 }
 
 /// A node's timers.
@@ -164,23 +164,23 @@ pub enum Timer {
 type Ctx<'a> = Context<'a, Redis>;
 
 /// Returns this node's table entry for `subject`.
-fn table_entry(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
-    ctx.commons.standings.views().get(ctx.me, subject)
+fn table_entry(ctx: &Ctx<'_>, subject: NodeId) -> PeerEntry {
+    ctx.commons.peer_table.views().get(ctx.me, subject)
 }
 
 /// Returns the flags in this node's table, as one bit set per flag.
 fn flags<'a>(ctx: &'a Ctx<'_>) -> &'a Flags {
-    ctx.commons.standings.flags(ctx.me)
+    ctx.commons.peer_table.flags(ctx.me)
 }
 
 /// Sets this node's table entry for `subject`, and reports an event if a peer's status has changed.
-fn set_table_entry(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
+fn set_table_entry(ctx: &mut Ctx<'_>, subject: NodeId, peer_entry: PeerEntry, source: NodeId) {
     let before = table_entry(ctx, subject);
-    if before != standing {
-        ctx.commons.standings.set(ctx.me, subject, standing);
+    if before != peer_entry {
+        ctx.commons.peer_table.set(ctx.me, subject, peer_entry);
     }
-    if before.belief != standing.belief && subject != ctx.me {
-        ctx.note(Note::Believes { subject, belief: standing.belief, source });
+    if before.belief != peer_entry.belief && subject != ctx.me {
+        ctx.note(Note::Believes { subject, belief: peer_entry.belief, source });
     }
 }
 
@@ -225,7 +225,7 @@ impl Protocol for Redis {
     }
 
     fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {
-        commons.standings.add_node();
+        commons.peer_table.add_node();
         nodes.for_each(|node| node.peers.add_node());
     }
 
@@ -249,7 +249,7 @@ impl Protocol for Redis {
             slots: config.nothing.clone(),
             state: state::State::default(),
             offset: 0,
-            fed: 0,
+            last_replicated: 0,
             sync_pending_since: None,
             election: Election::default(),
             manual_failover: None,
@@ -264,8 +264,8 @@ impl Protocol for Redis {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let config = &self.config;
-        if ctx.commons.standings.views().census().opinions().is_empty() {
-            ctx.commons.standings = Standings::new(config.nodes, config.present, |node| config.founded(node));
+        if ctx.commons.peer_table.views().census().by_member().is_empty() {
+            ctx.commons.peer_table = PeerTable::new(config.nodes, config.present, |node| config.founded(node));
         }
         match how {
             Start::First => self.found(node, ctx),
@@ -277,7 +277,7 @@ impl Protocol for Redis {
     }
 
     fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Commons) {
-        node.saved = Some(commons.standings.save(me));
+        node.saved = Some(commons.peer_table.save(me));
         node.stop();
     }
 
@@ -302,12 +302,12 @@ impl Protocol for Redis {
                 ctx.send(from, Message::Accept);
             }
             Message::Accept => self.connected(node, ctx, from),
-            Message::Greeting(greeting, header, gossip) => {
+            Message::PingKind(ping_kind, header, gossip) => {
                 let is_known = self.read_header(node, ctx, from, header);
-                self.greeted(node, ctx, from, *greeting, header, gossip, is_known);
+                self.greeted(node, ctx, from, *ping_kind, header, gossip, is_known);
             }
             Message::Query(slot, moves) => self.look_up(node, ctx, *slot, *moves),
-            Message::Stream(offset) => self.fed(node, ctx, from, *offset),
+            Message::Stream(offset) => self.last_replicated(node, ctx, from, *offset),
             Message::Fail(header, _)
             | Message::AskVote(header, _)
             | Message::Vote(header)
@@ -315,7 +315,7 @@ impl Protocol for Redis {
             | Message::StartHandover(header)
             | Message::Publish(header, _) => {
                 if self.read_header(node, ctx, from, header) {
-                    self.told(node, ctx, from, message);
+                    self.entry(node, ctx, from, message);
                 }
             }
         }
@@ -361,7 +361,7 @@ impl Protocol for Redis {
 
     fn wire(&self, message: &Message) -> Wire {
         let mut wire = message.wire();
-        if self.config.version >= knobs::Version::Redis72 && matches!(message, Message::Greeting(..)) {
+        if self.config.version >= knobs::Version::Redis72 && matches!(message, Message::PingKind(..)) {
             wire.payload += message::SHARD;
         }
         wire
@@ -386,11 +386,11 @@ impl Protocol for Redis {
     }
 
     fn belief(&self, commons: &Commons, observer: NodeId, subject: NodeId) -> Belief {
-        commons.standings.views().get(observer, subject).belief
+        commons.peer_table.views().get(observer, subject).belief
     }
 
     fn census<'a>(&self, commons: &'a Commons) -> Option<Cow<'a, Census>> {
-        Some(Cow::Borrowed(commons.standings.views().census()))
+        Some(Cow::Borrowed(commons.peer_table.views().census()))
     }
 
     fn group(&self, node: &Node) -> usize {
@@ -439,11 +439,11 @@ impl Protocol for Redis {
     }
 
     fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {
-        commons.standings.views().fingerprint(hasher);
+        commons.peer_table.views().fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {
-        nodes.map(Node::size).sum::<usize>() + commons.standings.size() + commons.slots.size()
+        nodes.map(Node::size).sum::<usize>() + commons.peer_table.size() + commons.slots.size()
     }
 }
 
@@ -469,10 +469,10 @@ impl Redis {
     /// Delivers `update` locally and sends it once on every link, as `PUBLISH lunch …` does.
     fn publish(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update) {
         let held = node.heard_of(update.subject);
-        node.hear(update);
+        node.receive(update);
         ctx.note(Note::Learned { update, held, from: NodeId::NOBODY, means: Means::Own });
         let header = self.header(node, ctx);
-        self.tell_all(node, ctx, &Message::Publish(header, update));
+        self.broadcast(node, ctx, &Message::Publish(header, update));
     }
 }
 
@@ -503,7 +503,7 @@ impl Node {
         self.heard.iter().find(|(of, _)| *of == subject).map_or(0, |(_, version)| *version)
     }
 
-    fn hear(&mut self, update: Update) {
+    fn receive(&mut self, update: Update) {
         match self.heard.iter_mut().find(|(of, _)| *of == update.subject) {
             Some(heard) => heard.1 = update.version,
             None => self.heard.push((update.subject, update.version)),

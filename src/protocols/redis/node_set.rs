@@ -12,14 +12,14 @@ pub struct NodeSet([u64; WORDS]);
 
 /// Returns the index of the word that holds a node's bit, and the mask for that bit.
 #[inline]
-fn place(node: NodeId) -> (usize, u64) {
+fn index_of(node: NodeId) -> (usize, u64) {
     (node.number() as usize / 64 % WORDS, 1 << (node.number() % 64))
 }
 
 impl NodeSet {
     #[inline]
     pub fn contains(&self, node: NodeId) -> bool {
-        let (word, bit) = place(node);
+        let (word, bit) = index_of(node);
         self.0[word] & bit > 0
     }
 
@@ -39,7 +39,7 @@ impl NodeSet {
     /// Inserts `node` if `is_in` is true, and removes it otherwise.
     #[inline]
     pub fn set(&mut self, node: NodeId, is_in: bool) {
-        let (word, bit) = place(node);
+        let (word, bit) = index_of(node);
         self.0[word] = self.0[word] & !bit | if is_in { bit } else { 0 };
     }
 
@@ -50,7 +50,7 @@ impl NodeSet {
 
     /// Returns the block of 64 nodes that `node` belongs to, and how many members of that block come before it.
     pub fn rank_in_block(&self, node: NodeId) -> (usize, usize) {
-        let (word, bit) = place(node);
+        let (word, bit) = index_of(node);
         (word, (self.0[word] & (bit - 1)).count_ones() as usize)
     }
 

@@ -6,7 +6,7 @@
 use super::Millis;
 use super::node_set::NodeSet;
 use crate::fingerprint::Fingerprint;
-use crate::kit::snug::give_back;
+use crate::kit::capacity::shrink;
 use crate::protocol::NodeId;
 use std::hint::select_unpredictable;
 
@@ -81,7 +81,7 @@ impl Peers {
 
     /// Merges pong times from gossip, keeping the later time for each node. A time of 0 changes nothing.
     #[inline]
-    pub fn hear_of(&mut self, times: impl Iterator<Item = (NodeId, Millis)>) {
+    pub fn merge_pong_times(&mut self, times: impl Iterator<Item = (NodeId, Millis)>) {
         let pongs = &mut self.pongs[..];
         let raise = |(node, at): (NodeId, Millis)| {
             let pong = &mut pongs[node.index()];
@@ -98,13 +98,13 @@ impl Peers {
 
     /// Merges one gossiped pong time for a whole group of nodes. Skips the nodes whose stored pong time is already
     /// known to be at least as late.
-    pub fn hear_of_group(&mut self, group: Recent) {
+    pub fn merge_group_pong_time(&mut self, group: Recent) {
         let news = match &self.recent {
             Some(recent) if recent.second >= group.second => group.nodes - recent.nodes,
             _ => group.nodes,
         };
         if !news.is_empty() {
-            self.hear_of(news.iter().map(|node| (node, group.second)));
+            self.merge_pong_times(news.iter().map(|node| (node, group.second)));
         }
     }
 
@@ -137,8 +137,8 @@ impl Peers {
         }
         self.oldest = self.oldest.min(pong);
         if self.awaited.remove(of) {
-            let (block, place) = self.awaited.rank_in_block(of);
-            self.pings[block].remove(place);
+            let (block, position) = self.awaited.rank_in_block(of);
+            self.pings[block].remove(position);
         }
     }
 
@@ -149,28 +149,28 @@ impl Peers {
 
     /// Records an outstanding ping to `to`, replacing any earlier one.
     pub fn ping(&mut self, to: NodeId, now: Millis) {
-        let ((block, place), ping) = (self.awaited.rank_in_block(to), Ping { sent: now, silent: now });
+        let ((block, index), ping) = (self.awaited.rank_in_block(to), Ping { sent: now, silent: now });
         if self.awaited.contains(to) {
-            self.pings[block][place] = ping;
+            self.pings[block][index] = ping;
         } else {
-            self.pings[block].insert(place, ping);
+            self.pings[block].insert(index, ping);
             self.awaited.insert(to);
         }
     }
 
     /// Records a packet from `from`. Any packet restarts the timeout of an outstanding ping.
-    pub fn hear_from(&mut self, from: NodeId, now: Millis) {
+    pub fn record_packet(&mut self, from: NodeId, now: Millis) {
         if self.awaited.contains(from) {
-            let (block, place) = self.awaited.rank_in_block(from);
-            let ping = &mut self.pings[block][place];
+            let (block, index) = self.awaited.rank_in_block(from);
+            let ping = &mut self.pings[block][index];
             ping.silent = ping.sent.max(now);
         }
     }
 
     /// Returns the time at which `node`'s silence began, or `None` if no ping to it is outstanding.
     pub(super) fn silent_since(&self, node: NodeId) -> Option<Millis> {
-        let (block, place) = self.awaited.rank_in_block(node);
-        self.awaited.contains(node).then(|| self.pings[block][place].silent)
+        let (block, index) = self.awaited.rank_in_block(node);
+        self.awaited.contains(node).then(|| self.pings[block][index].silent)
     }
 
     /// Returns the nodes in `among` that have an outstanding ping and have been silent since before `before`.
@@ -186,13 +186,13 @@ impl Peers {
     pub fn stale(&mut self, before: Millis) -> NodeSet {
         let mut stale = NodeSet::default();
         if self.oldest < before {
-            self.pings.iter_mut().for_each(give_back);
+            self.pings.iter_mut().for_each(shrink);
             let mut oldest = NEVER_DUE;
-            for (place, pong) in self.pongs.iter().enumerate() {
-                let pong = select_unpredictable(self.awaited.contains(NodeId::at(place)), NEVER_DUE, *pong);
+            for (index, pong) in self.pongs.iter().enumerate() {
+                let pong = select_unpredictable(self.awaited.contains(NodeId::at(index)), NEVER_DUE, *pong);
                 oldest = oldest.min(pong);
                 if pong < before {
-                    stale.insert(NodeId::at(place));
+                    stale.insert(NodeId::at(index));
                 }
             }
             self.oldest = oldest;
@@ -203,8 +203,8 @@ impl Peers {
     /// Adds the ping and pong times to the run's digest.
     pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         let mut pings = self.awaited.iter().zip(self.pings.iter().flatten()).peekable();
-        for (place, pong) in self.pongs.iter().enumerate() {
-            let sent = pings.next_if(|(to, _)| to.index() == place).map_or(0, |(_, ping)| ping.sent);
+        for (position, pong) in self.pongs.iter().enumerate() {
+            let sent = pings.next_if(|(to, _)| to.index() == position).map_or(0, |(_, ping)| ping.sent);
             hasher.add(u64::from(*pong) << 32 | u64::from(sent));
         }
     }

@@ -75,7 +75,7 @@ impl Reporter<Self> for Redis {
         let member = |node, belief| Row::member(node, belief, None);
         Some(match message {
             Message::Connect | Message::Accept => Card::titled("TCP handshake"),
-            Message::Greeting(_, header, gossip) => {
+            Message::PingKind(_, header, gossip) => {
                 let suspects = gossip.suspects.iter().map(|name| member(name.node(), Belief::Suspect));
                 let others = gossip.rumors.iter().map(|rumor| member(rumor.name.node(), rumor.belief()));
                 header.card().with(suspects.chain(others))
@@ -122,8 +122,8 @@ impl Reporter<Self> for Redis {
     /// because it will introduce both nodes unless it times out.
     fn trusts_gossip(&self, node: &Node, sender: &Node, commons: &Commons) -> Option<bool> {
         let knows = |node: &Node, other: &Node| {
-            let standing = commons.standings.views().get(node.me, other.me);
-            standing.belief != Belief::Unknown && standing.birth == other.birth
+            let peer_entry = commons.peer_table.views().get(node.me, other.me);
+            peer_entry.belief != Belief::Unknown && peer_entry.birth == other.birth
         };
         let is_meeting = node.has_handshake(sender.me) || sender.has_handshake(node.me);
         Some(knows(node, sender) || is_meeting || self.config.repeats_meet() && knows(sender, node))
@@ -157,7 +157,7 @@ impl Reporter<Self> for Redis {
         let voters = running.iter().filter(|node| node.slots.serves(node.me)).count();
         let reason = if masters < 3 { Reason::TooFewMasters } else { Reason::NoMajority };
         // Estimate the current time from the latest replication ping. Masters send them regularly.
-        let now = running.iter().map(|node| node.fed).max().unwrap_or_default();
+        let now = running.iter().map(|node| node.last_replicated).max().unwrap_or_default();
         if 2 * voters <= masters as usize {
             return Some(Service::Lost(reason));
         }
@@ -180,7 +180,7 @@ impl MembershipChanges for Node {
 impl Redis {
     /// If `node` is a replica whose shard has no running master, returns why none of its replicas may take over.
     fn why_stranded(&self, node: &Node, running: &[&Node], now: Millis) -> Option<Reason> {
-        let may_stand = |replica: &Node| !self.config.abstains && !self.is_stale(replica, now);
+        let may_stand = |replica: &Node| !self.config.no_failover && !self.is_stale(replica, now);
         if node.master == NodeId::NOBODY || may_stand(node) {
             return None;
         }
@@ -192,7 +192,7 @@ impl Redis {
         } else if shard().all(|replica| replica.sync_pending_since.is_some()) {
             Some(Reason::ReplicaNotSynced)
         } else {
-            Some(if self.config.abstains { Reason::FailoverDisabled } else { Reason::ReplicaTooOld })
+            Some(if self.config.no_failover { Reason::FailoverDisabled } else { Reason::ReplicaTooOld })
         }
     }
 }

@@ -55,8 +55,8 @@ impl Slots {
     fn new(mut runs: Vec<Run>) -> Self {
         runs.dedup_by_key(|run| run.owner);
         let mut slots = Self { runs, owners: NodeSet::default(), spans: Vec::new(), fragmented: NodeSet::default() };
-        for place in 0..slots.runs.len() {
-            let (first, last, owner) = slots.run(place);
+        for index in 0..slots.runs.len() {
+            let (first, last, owner) = slots.run(index);
             slots.reindex(owner, first, last);
         }
         slots
@@ -84,7 +84,7 @@ impl Slots {
 
     /// Like [`ranges`](Self::ranges), but returns only the runs that overlap `first..=last`.
     pub fn touching(&self, first: u16, last: u16) -> impl Iterator<Item = (u16, u16, NodeId)> + '_ {
-        (self.place(first)..self.runs.len()).map(|place| self.run(place)).take_while(move |run| run.0 <= last)
+        (self.index_of(first)..self.runs.len()).map(|index| self.run(index)).take_while(move |run| run.0 <= last)
     }
 
     /// Returns the first and last slot of each run that `owner` serves.
@@ -110,17 +110,17 @@ impl Slots {
 
     /// Returns the owner of `slot`, or `NOBODY` if it is unassigned.
     pub fn owner(&self, slot: u16) -> NodeId {
-        self.runs[self.place(slot)].owner
+        self.runs[self.index_of(slot)].owner
     }
 
     /// Returns the index of the run that contains `slot`.
-    fn place(&self, slot: u16) -> usize {
+    fn index_of(&self, slot: u16) -> usize {
         self.runs.partition_point(|run| run.first <= slot) - 1
     }
 
-    fn run(&self, place: usize) -> (u16, u16, NodeId) {
-        let end = self.runs.get(place + 1).map_or(SLOTS, |next| next.first);
-        (self.runs[place].first, end - 1, self.runs[place].owner)
+    fn run(&self, index: usize) -> (u16, u16, NodeId) {
+        let end = self.runs.get(index + 1).map_or(SLOTS, |next| next.first);
+        (self.runs[index].first, end - 1, self.runs[index].owner)
     }
 
     /// Whether `node` serves any slot.
@@ -152,15 +152,15 @@ impl Slots {
         let next = Run { first: last + 1, owner: self.owner(last + 1) };
         let next = (next.first < SLOTS && next.owner != owner).then_some(next);
         let from = self.runs.partition_point(|run| run.first < first);
-        self.runs.splice(from..=self.place(last + 1), start.into_iter().chain(next));
+        self.runs.splice(from..=self.index_of(last + 1), start.into_iter().chain(next));
         previous.into_iter().chain([owner]).for_each(|owner| self.reindex(owner, first, last));
     }
 
     /// Updates the index of `owner` after it has gained or lost slots from `first` to `last`.
     fn reindex(&mut self, owner: NodeId, first: u16, last: u16) {
         let (from, to) = self.span(owner).unwrap_or((first, last));
-        let places = self.place(from.min(first))..=self.place(to.max(last));
-        let mut owned = places.filter(|place| self.runs[*place].owner == owner);
+        let places = self.index_of(from.min(first))..=self.index_of(to.max(last));
+        let mut owned = places.filter(|index| self.runs[*index].owner == owner);
         let (lowest, highest) = (owned.next(), owned.next_back());
         self.owners.set(owner, lowest.is_some());
         self.fragmented.set(owner, highest.is_some());

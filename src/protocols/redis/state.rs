@@ -64,7 +64,7 @@ impl Node {
 
 impl Redis {
     /// Recomputes whether this node accepts clients (`clusterUpdateState`).
-    pub fn judge_state(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+    pub fn update_cluster_state(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let (now, is_master) = (self.clock(ctx), table_entry(ctx, ctx.me).is_master());
         if is_master && !node.state.accepts && now.saturating_sub(node.state.began) < WRITABLE_DELAY {
             return;

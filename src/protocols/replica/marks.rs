@@ -38,7 +38,7 @@ pub fn exchange<P: Protocol>(ctx: &mut Context<'_, P>, message: &Message<Content
 pub fn merge<P: Protocol>(ctx: &mut Context<'_, P>, replica: &Replica, theirs: &Content) {
     ctx.mark("delete").holds(theirs.deleted_at().is_some());
     ctx.mark("merge");
-    match (content::sum(replica.table.rows().iter().map(|row| &row.says)), theirs.merged()) {
+    match (content::sum(replica.table.rows().iter().map(|row| &row.payload)), theirs.merged()) {
         (None, Some(Merged::LastWriter(_))) => _ = ctx.mark("first write"),
         (Some(Merged::LastWriter(mine)), Some(Merged::LastWriter(theirs))) => last_writer(ctx, mine, theirs),
         (None, Some(Merged::Counter(theirs))) => _ = ctx.mark("count").change(0, theirs.value() as f64),

@@ -16,7 +16,7 @@ use super::message::{Message, Notice};
 use super::{Ctx, Node, Riak, Timer};
 use crate::dice::{self, Dice};
 use crate::fingerprint::Fingerprint;
-use crate::kit::table::{Keys, Row, Told};
+use crate::kit::table::{Keys, Row, UpdateEntry};
 use crate::protocol::{Means, NodeId, Note};
 use crate::time::Duration;
 use std::rc::Rc;
@@ -91,11 +91,11 @@ impl Trees {
 
     /// Makes `node` an eager or a lazy peer in the tree of `root`.
     pub fn set(&mut self, root: NodeId, node: NodeId, is_eager: bool) {
-        let place = self.own.iter().position(|(of, _)| *of == root).unwrap_or_else(|| {
+        let index = self.own.iter().position(|(of, _)| *of == root).unwrap_or_else(|| {
             self.own.push((root, self.common.clone()));
             self.own.len() - 1
         });
-        self.own[place].1.set(node, is_eager);
+        self.own[index].1.set(node, is_eager);
     }
 
     /// Stops announcing `notice` to the peer `with`.
@@ -112,9 +112,9 @@ impl Trees {
 
 impl Riak {
     /// Applies a local metadata write, and broadcasts it in the tree rooted at this node.
-    pub(super) fn broadcast(&self, node: &mut Node, ctx: &mut Ctx<'_>, told: Told) {
-        if node.learn(ctx, told, NodeId::NOBODY, Means::Own) {
-            let notice = Notice { update: told.update, root: ctx.me, round: 0 };
+    pub(super) fn broadcast(&self, node: &mut Node, ctx: &mut Ctx<'_>, entry: UpdateEntry) {
+        if node.learn(ctx, entry, NodeId::NOBODY, Means::Own) {
+            let notice = Notice { update: entry.update, root: ctx.me, round: 0 };
             self.pass_on(node, ctx, notice, ctx.me);
         }
     }
@@ -124,7 +124,7 @@ impl Riak {
         node.latest = notice.root;
         for to in eager.into_iter().filter(|to| *to != from) {
             ctx.mark("eager");
-            node.tell(ctx, to, Message::News(notice));
+            node.send(ctx, to, Message::Broadcast(notice));
         }
         for to in lazy.into_iter().filter(|to| *to != from) {
             if !node.trees.owed.contains(&(to, notice)) {
@@ -134,27 +134,27 @@ impl Riak {
     }
 
     /// Handles a broadcast update. Forwards it if it is new, and otherwise replies with PRUNE to make the link lazy.
-    pub(super) fn hear_news(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
+    pub(super) fn handle_broadcast(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
         let is_new = node.learn(ctx, notice.update.into(), from, Means::Rumor);
         node.trees.set(notice.root, from, is_new);
         if is_new {
             self.pass_on(node, ctx, Notice { round: notice.round + 1, ..notice }, from);
         } else {
             ctx.mark("prune");
-            node.tell(ctx, from, Message::Prune(notice.root));
+            node.send(ctx, from, Message::Prune(notice.root));
         }
     }
 
     /// Handles an IHAVE. Replies with GRAFT if this node lacks the update, and otherwise acknowledges it.
-    pub(super) fn hear_mention(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
+    pub(super) fn handle_i_have(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
         let held = node.metadata.version(notice.update.subject);
         if held >= notice.update.version {
             ctx.mark("lack").not_newer(notice.update, || held);
-            return node.tell(ctx, from, Message::Known(notice));
+            return node.send(ctx, from, Message::Known(notice));
         }
         ctx.mark("lack").newer(notice.update, held);
         node.trees.set(notice.root, from, true);
-        node.tell(ctx, from, Message::Graft(notice));
+        node.send(ctx, from, Message::Graft(notice));
     }
 
     /// Handles a GRAFT: makes `from` an eager peer and sends it the update, unless that has been superseded.
@@ -164,14 +164,14 @@ impl Riak {
         }
         ctx.mark("graft");
         node.trees.set(notice.root, from, true);
-        node.tell(ctx, from, Message::News(notice));
+        node.send(ctx, from, Message::Broadcast(notice));
     }
 
     /// Sends an IHAVE for each unacknowledged announcement. Runs every second.
     pub(super) fn mention(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for (to, notice) in node.trees.owed.clone() {
             ctx.mark("lazy");
-            node.tell(ctx, to, Message::Have(notice));
+            node.send(ctx, to, Message::Have(notice));
         }
         ctx.set_timer(LAZY, Timer::Lazy);
     }
@@ -191,41 +191,41 @@ impl Riak {
         let unlinked: Vec<_> = others.iter().copied().filter(is_unlinked).collect();
         let some = if unlinked.is_empty() { others } else { unlinked };
         let any = some[ctx.dice.below(some.len() as u32) as usize];
-        node.tell(ctx, any, Message::Compare(node.digest()));
+        node.send(ctx, any, Message::Compare(node.digest()));
     }
 
     /// Answers a metadata exchange. If the digests differ, the reply holds all of this node's metadata.
     pub(super) fn compare(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, digest: u64) {
         let differs = node.digest() != digest;
-        let told = if differs { node.metadata.rows().iter().map(Row::told).collect() } else { Vec::new() };
-        node.tell(ctx, from, Message::Metadata(Rc::new((told, differs))));
+        let entry = if differs { node.metadata.rows().iter().map(Row::entry).collect() } else { Vec::new() };
+        node.send(ctx, from, Message::Metadata(Rc::new((entry, differs))));
     }
 
     /// Merges a peer's metadata. If `asks` is set, replies with the entries that the peer lacks.
-    pub(super) fn repair(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, told: &[Told], asks: bool) {
-        let lacks = |row: &&Row<()>| !told.iter().any(|told| told.update.covers(row.update));
-        let rest: Vec<_> = node.metadata.rows().iter().filter(lacks).map(Row::told).collect();
-        for told in told {
-            node.learn(ctx, *told, from, Means::Repair);
+    pub(super) fn repair(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, entry: &[UpdateEntry], asks: bool) {
+        let lacks = |row: &&Row<()>| !entry.iter().any(|entry| entry.update.covers(row.update));
+        let rest: Vec<_> = node.metadata.rows().iter().filter(lacks).map(Row::entry).collect();
+        for entry in entry {
+            node.learn(ctx, *entry, from, Means::Repair);
         }
         if asks && !rest.is_empty() {
-            node.tell(ctx, from, Message::Metadata(Rc::new((rest, false))));
+            node.send(ctx, from, Message::Metadata(Rc::new((rest, false))));
         }
     }
 }
 
 impl Node {
     /// Applies a metadata update, and returns whether it was new.
-    fn learn(&mut self, ctx: &mut Ctx<'_>, told: Told, from: NodeId, means: Means) -> bool {
-        let Some(replaced) = self.metadata.take(&told, Keys::ONE, 0, ()) else {
-            ctx.mark("newer").not_newer(told.update, || self.metadata.version(told.update.subject));
+    fn learn(&mut self, ctx: &mut Ctx<'_>, entry: UpdateEntry, from: NodeId, means: Means) -> bool {
+        let Some(replaced) = self.metadata.take(&entry, Keys::ONE, 0, ()) else {
+            ctx.mark("newer").not_newer(entry.update, || self.metadata.version(entry.update.subject));
             ctx.knew_it();
             return false;
         };
-        ctx.mark("newer").newer(told.update, replaced.version());
-        ctx.note(Note::Learned { update: told.update, held: replaced.version(), from, means });
+        ctx.mark("newer").newer(entry.update, replaced.version());
+        ctx.note(Note::Learned { update: entry.update, held: replaced.version(), from, means });
         if means != Means::Own {
-            ctx.note(Note::Needed(told.update));
+            ctx.note(Note::Needed(entry.update));
         }
         true
     }

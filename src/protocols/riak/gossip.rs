@@ -6,7 +6,7 @@
 
 use super::message::Message;
 use super::ring::{Document, Status, branches};
-use super::watcher::judge;
+use super::watcher::set_status;
 use super::{Ctx, Node, Riak, Timer};
 use crate::protocol::{Belief, NodeId};
 use std::rc::Rc;
@@ -37,7 +37,7 @@ impl Riak {
             ctx.mark("push");
             node.tokens -= 1;
             let ring = Message::Ring(node.ring.clone());
-            node.tell(ctx, to, ring);
+            node.send(ctx, to, ring);
         }
     }
 
@@ -57,7 +57,7 @@ impl Riak {
 
     /// Merges a gossiped ring, and passes it on if anything was new (`reconcile`). If the sender was removed or marked
     /// down, ignores its ring and tells it so.
-    pub(super) fn hear_ring(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &Document) {
+    pub(super) fn handle_ring(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &Document) {
         if theirs.cluster != node.ring.cluster {
             return ctx.refuse();
         }
@@ -65,11 +65,11 @@ impl Riak {
             Status::Down => {
                 ctx.refuse();
                 let ring = Message::Rejoin(node.ring.clone());
-                return node.tell(ctx, from, ring);
+                return node.send(ctx, from, ring);
             }
             Status::Invalid | Status::NonMember => {
                 ctx.refuse();
-                return node.tell(ctx, from, Message::Removed);
+                return node.send(ctx, from, Message::Removed);
             }
             _ => {}
         }
@@ -95,9 +95,9 @@ impl Riak {
             let went: Vec<_> = were.into_iter().filter(|member| !are.contains(member)).collect();
             self.meet(node, ctx, &came);
             for gone in &went {
-                judge(ctx, *gone, Belief::Left);
+                set_status(ctx, *gone, Belief::Left);
                 if ring.claimant == ctx.me && before.status(*gone) == Status::Exiting {
-                    node.tell(ctx, *gone, Message::Removed);
+                    node.send(ctx, *gone, Message::Removed);
                 }
             }
             if !came.is_empty() {

@@ -1,7 +1,7 @@
 //! `add-node` acts as an operator at the new node, who runs `cluster join`, waits for the ring to be ready, and runs
 //! `cluster commit`. A step that is blocked reports why, and is retried every ten seconds.
 
-use super::message::Errand;
+use super::message::AdminCommand;
 use super::ring::{Document, Status};
 use super::watcher::{PeerConnection, is_up};
 use super::{Ctx, Node, Riak};
@@ -43,7 +43,7 @@ impl Riak {
             admission.has_requested_commit = true;
             // Push the ring before the commit, because the claimant may not know yet that every member has seen it.
             self.push(node, ctx, claimant);
-            self.forward(node, ctx, Errand::Commit);
+            self.forward(node, ctx, AdminCommand::Commit);
         }
     }
 
@@ -54,7 +54,7 @@ impl Riak {
             // also list the live nodes whose gossip passes through it.
             match node.ring.waits_for().into_iter().find(|member| !is_up(ctx, *member)) {
                 Some(member) => ctx.warn(format!("Cannot commit until node {member} is reachable or marked as down.")),
-                None => self.forward(node, ctx, Errand::Commit),
+                None => self.forward(node, ctx, AdminCommand::Commit),
             }
         } else if node.ring.all().len() == 1 {
             ctx.warn(format!("Cannot join until node {contact} answers."));

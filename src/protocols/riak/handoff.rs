@@ -12,7 +12,7 @@ use super::ring::{Document, Status};
 use super::watcher::is_up;
 use super::{Ctx, Node, Riak, Timer};
 use crate::dice::mix;
-use crate::kit::ring::place;
+use crate::kit::ring::position;
 use crate::kit::store::{Comparison, Entry, Shape};
 use crate::protocol::{Belief, NodeId};
 use crate::time::Duration;
@@ -26,14 +26,14 @@ const MAX_FORCED_TRANSFERS: usize = 8;
 pub(super) const SHAPE: Shape = (1_024, 2);
 
 impl Document {
-    /// Returns the replica nodes for ring position `place`: the next `copies` distinct partition owners.
-    pub fn keepers(&self, place: u64, copies: u32) -> Vec<NodeId> {
-        self.owners.from(place).take(copies as usize).collect()
+    /// Returns the replica nodes for ring position `index`: the next `copies` distinct partition owners.
+    pub fn targets(&self, position: u64, copies: u32) -> Vec<NodeId> {
+        self.owners.from(position).take(copies as usize).collect()
     }
 
     /// Returns the index of the partition that `key` hashes to.
     pub(super) fn partition(&self, key: &str) -> usize {
-        let end = self.owners.token(place(key));
+        let end = self.owners.token(position(key));
         self.owners.tokens().partition_point(|(token, _)| *token < end)
     }
 
@@ -52,7 +52,7 @@ impl Document {
     fn kept_by(&self, node: NodeId, copies: u32) -> impl Iterator<Item = usize> {
         let tokens = self.owners.tokens().iter().enumerate();
         tokens
-            .filter(move |(_, (token, _))| self.keepers(*token, copies).contains(&node))
+            .filter(move |(_, (token, _))| self.targets(*token, copies).contains(&node))
             .map(|(partition, _)| partition)
     }
 }
@@ -74,7 +74,7 @@ impl Riak {
         let is_meant = |owner: NodeId| owner == ctx.me || ring.status(owner) == Status::Invalid;
         let own = node.hints.take(is_meant);
         own.iter().for_each(|(key, versions)| node.data.keep(key, versions));
-        node.data.sort(ctx.me, &mut node.hints, |key| ring.keepers(place(key), copies));
+        node.data.sort(ctx.me, &mut node.hints, |key| ring.targets(position(key), copies));
     }
 
     /// Starts the handoffs that are due, and marks a leaving node as exiting once it is empty. Runs every ten seconds.
@@ -103,7 +103,7 @@ impl Riak {
         let is_idle = |owner, key: &str| !node.fallback_used.contains_key(&node.ring.vnode(owner, key));
         let hints = node.hints.iter().filter(|(owner, key, _)| is_up(ctx, *owner) && is_idle(*owner, key));
         let hints: Vec<_> = hints.map(|(owner, key, held)| (owner, Rc::new((key.clone(), held.clone())))).collect();
-        hints.into_iter().for_each(|(owner, entry)| node.tell(ctx, owner, Message::Write(0, owner, entry)));
+        hints.into_iter().for_each(|(owner, entry)| node.send(ctx, owner, Message::Write(0, owner, entry)));
     }
 
     /// Sends this node's outgoing partitions to their next owners, up to the transfer limit.
@@ -124,7 +124,7 @@ impl Riak {
             };
             let entries = node.data.iter().filter(|(key, _)| is_copied(key));
             let entries: Vec<Entry> = entries.map(|(key, versions)| (key.clone(), versions.clone())).collect();
-            node.tell(ctx, transfer.to, Message::Handoff(transfer.partition, Rc::new(entries)));
+            node.send(ctx, transfer.to, Message::Handoff(transfer.partition, Rc::new(entries)));
         }
     }
 
@@ -138,7 +138,7 @@ impl Riak {
         entries: &[Entry],
     ) {
         entries.iter().for_each(|(key, versions)| node.data.keep(key, versions));
-        node.tell(ctx, from, Message::Taken(partition));
+        node.send(ctx, from, Message::Taken(partition));
     }
 
     /// Marks an acknowledged transfer as done in the ring. This change alone does not trigger gossip.
@@ -156,7 +156,7 @@ impl Riak {
         ctx.set_timer(self.config.entropy_tick, Timer::Entropy);
         let (me, ring, copies) = (ctx.me, node.ring.clone(), self.config.copies);
         let pairs = ring.kept_by(me, copies).flat_map(|partition| {
-            let others = ring.keepers(ring.owners.tokens()[partition].0, copies).into_iter();
+            let others = ring.targets(ring.owners.tokens()[partition].0, copies).into_iter();
             others.filter(move |other| *other != me).map(move |other| (partition, other))
         });
         let pairs: Vec<_> = pairs.collect();
@@ -167,7 +167,7 @@ impl Riak {
         node.comparisons = node.comparisons.wrapping_add(1);
         if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
             let hashes = node.data.open(SHAPE, |key| ring.partition(key) == partition);
-            node.tell(ctx, other, Message::Compared(partition, Rc::new(hashes)));
+            node.send(ctx, other, Message::Compared(partition, Rc::new(hashes)));
         }
     }
 
@@ -182,7 +182,7 @@ impl Riak {
     ) {
         let ring = node.ring.clone();
         if let Some(answer) = node.data.answer(SHAPE, |key| ring.partition(key) == partition, theirs) {
-            node.tell(ctx, from, Message::Compared(partition, Rc::new(answer)));
+            node.send(ctx, from, Message::Compared(partition, Rc::new(answer)));
         }
     }
 }

@@ -6,7 +6,7 @@ use super::claimant::Change;
 use super::ring::Document;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::{Comparison, Entry, entry_bytes};
-use crate::kit::table::{NAME_BYTES, Told};
+use crate::kit::table::{NAME_BYTES, UpdateEntry};
 use crate::kit::version_vector::VersionVector;
 use crate::kit::{Merge, Value};
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
@@ -23,8 +23,7 @@ pub struct Notice {
 
 /// An admin command for the claimant: stage a change, or commit the staged changes.
 #[derive(Clone, Copy, Debug)]
-#[doc(alias = "admin command")]
-pub enum Errand {
+pub enum AdminCommand {
     Plan(NodeId, Change),
     Commit,
 }
@@ -58,14 +57,14 @@ pub enum Message {
     /// Tells a node that it has been removed from the cluster.
     Removed,
     /// An admin command forwarded to the claimant, which replies with `Answer`.
-    Errand(Errand),
+    AdminCommand(AdminCommand),
     Answer(Rc<str>),
     /// A keepalive on an idle connection. `Closed` ends the connection.
     Tick,
     Closed,
     /// Announces that the sender serves requests.
     Up,
-    News(Notice),
+    Broadcast(Notice),
     Have(Notice),
     Graft(Notice),
     Known(Notice),
@@ -74,7 +73,7 @@ pub enum Message {
     /// Starts a metadata exchange with a digest of the sender's metadata.
     Compare(u64),
     /// Metadata entries, and whether the receiver should reply with those that the sender lacks.
-    Metadata(Rc<(Vec<Told>, bool)>),
+    Metadata(Rc<(Vec<UpdateEntry>, bool)>),
     /// A forwarded put, with its request ID and the node at which its client waits.
     Task(u32, NodeId, Rc<Task>),
     Outcome(u32, Rc<Outcome>),
@@ -129,17 +128,17 @@ impl Message {
             Self::Ring(ring) => (0, ring.bytes()),
             Self::Rejoin(ring) | Self::Welcome(ring) => (1, ring.bytes()),
             Self::Ask | Self::Removed => (1, WORD),
-            Self::Errand(_) => (2, 2 * WORD),
+            Self::AdminCommand(_) => (2, 2 * WORD),
             Self::Answer(answer) => (2, text(answer)),
             Self::Tick | Self::Closed => return Wire { kind: 3, payload: 4, tells: false, opens: true, stream: true },
             Self::Up => (4, 4 * WORD),
-            Self::News(_) => (5, 2 * WORD + CLOCK + 100),
+            Self::Broadcast(_) => (5, 2 * WORD + CLOCK + 100),
             Self::Have(_) => (6, 2 * WORD + CLOCK),
             Self::Graft(_) => (7, 2 * WORD + CLOCK),
             Self::Known(_) => (8, 2 * WORD + CLOCK),
             Self::Prune(_) => (8, 2 * WORD),
             Self::Compare(_) => (9, 2 * WORD),
-            Self::Metadata(told) => (9, WORD + told.0.len() as u32 * (NAME_BYTES + CLOCK + 100)),
+            Self::Metadata(update_entry) => (9, WORD + update_entry.0.len() as u32 * (NAME_BYTES + CLOCK + 100)),
             Self::CheckMailbox(_) => (10, 2 * WORD),
             Self::MailboxOk(_) | Self::Accepted(_) => (13, 2 * WORD),
             Self::Task(.., task) => (10, 2 * WORD + text(&task.key) + task.context.size() as u32),
@@ -150,15 +149,15 @@ impl Message {
             Self::Written(_, key, _) => (13, 2 * WORD + text(key)),
             Self::Handoff(_, entries) => (14, WORD + entry_bytes(entries)),
             Self::Taken(_) => (13, WORD),
-            Self::Compared(_, told) => (15, WORD + told.bytes()),
+            Self::Compared(_, update_entry) => (15, WORD + update_entry.bytes()),
         };
         Wire { kind, payload: HEADER + bytes, tells: self.tells(), opens: true, stream: true }
     }
 
     fn tells(&self) -> bool {
         match self {
-            Self::News(_) => true,
-            Self::Metadata(told) => !told.0.is_empty(),
+            Self::Broadcast(_) => true,
+            Self::Metadata(entry) => !entry.0.is_empty(),
             _ => false,
         }
     }
@@ -166,8 +165,8 @@ impl Message {
     /// Returns whether the message carries `update`, or a newer version of the same subject.
     pub fn carries(&self, update: Update) -> bool {
         match self {
-            Self::News(notice) => notice.update.covers(update),
-            Self::Metadata(told) => told.0.iter().any(|told| told.update.covers(update)),
+            Self::Broadcast(notice) => notice.update.covers(update),
+            Self::Metadata(entry) => entry.0.iter().any(|entry| entry.update.covers(update)),
             _ => false,
         }
     }

@@ -63,7 +63,7 @@ use crate::time::{Duration, Instant};
 use broadcast::Trees;
 use claimant::Change;
 use knobs::Config;
-use message::{Errand, Message, Task};
+use message::{AdminCommand, Message, Task};
 use requests::Job;
 use ring::{Document, Status};
 use std::borrow::Cow;
@@ -79,17 +79,16 @@ pub struct Riak {
 
 /// A peer's status as one node sees it: unknown, up, down, or no longer a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(alias = "peer status")]
-pub struct Verdict(Belief);
+pub struct PeerStatus(Belief);
 
-impl From<Verdict> for Belief {
-    fn from(Verdict(belief): Verdict) -> Self {
+impl From<PeerStatus> for Belief {
+    fn from(PeerStatus(belief): PeerStatus) -> Self {
         belief
     }
 }
 
-impl From<Verdict> for u32 {
-    fn from(Verdict(belief): Verdict) -> Self {
+impl From<PeerStatus> for u32 {
+    fn from(PeerStatus(belief): PeerStatus) -> Self {
         belief as Self
     }
 }
@@ -178,7 +177,7 @@ impl Protocol for Riak {
     type Node = Node;
     type Message = Message;
     type Timer = Timer;
-    type Commons = Views<Verdict>;
+    type Commons = Views<PeerStatus>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
@@ -192,17 +191,17 @@ impl Protocol for Riak {
         true
     }
 
-    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<Verdict>) {
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<PeerStatus>) {
         commons.add_node();
         self.extend_tables(nodes);
     }
 
     fn node(&self, me: NodeId) -> Node {
         let founding = &self.config.founding;
-        let is_founder = founding.status(me) == Status::Valid;
+        let is_initial_node = founding.status(me) == Status::Valid;
         Node {
             me,
-            ring: if is_founder { founding.clone() } else { Rc::new(self.config.alone(me)) },
+            ring: if is_initial_node { founding.clone() } else { Rc::new(self.config.alone(me)) },
             tokens: self.config.gossip_limit,
             plan: Vec::new(),
             admission: None,
@@ -229,7 +228,7 @@ impl Protocol for Riak {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
-        ctx.commons.found(self.config.nodes, self.config.founding.all().len() as u32, Verdict(Belief::Alive));
+        ctx.commons.found(self.config.nodes, self.config.founding.all().len() as u32, PeerStatus(Belief::Alive));
         node.connections = vec![PeerConnection::default(); self.config.nodes as usize];
         (node.asked, node.comparisons) = (ctx.dice.below(1 << 30), ctx.dice.below(1 << 30));
         match how {
@@ -247,7 +246,7 @@ impl Protocol for Riak {
         if how == Start::First {
             return;
         }
-        ctx.commons.set(ctx.me, ctx.me, Verdict(Belief::Alive));
+        ctx.commons.set(ctx.me, ctx.me, PeerStatus(Belief::Alive));
         self.report(node, ctx, &members);
         if let Start::Joining(contact) = how {
             self.join(node, ctx, contact);
@@ -255,7 +254,7 @@ impl Protocol for Riak {
     }
 
     /// The ring, metadata and stored keys are on disk, and survive a crash.
-    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Verdict>) {
+    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<PeerStatus>) {
         let fresh = self.node(me);
         *node = Node {
             ring: node.ring.clone(),
@@ -306,29 +305,29 @@ impl Protocol for Riak {
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
-        node.hear(from);
+        node.receive(from);
         match message {
-            Message::Ring(ring) => self.hear_ring(node, ctx, from, &ring.padded(self.config.nodes)),
+            Message::Ring(ring) => self.handle_ring(node, ctx, from, &ring.padded(self.config.nodes)),
             Message::Rejoin(ring) => self.rejoin(node, ctx, &ring.padded(self.config.nodes)),
-            Message::Ask => node.tell(ctx, from, Message::Welcome(node.ring.clone())),
+            Message::Ask => node.send(ctx, from, Message::Welcome(node.ring.clone())),
             Message::Welcome(ring) => self.enter(node, ctx, &ring.padded(self.config.nodes)),
             Message::Removed => self.retire(node, ctx),
-            Message::Errand(errand) => {
-                let answer = self.decide(node, ctx, *errand);
-                node.tell(ctx, from, Message::Answer(answer));
+            Message::AdminCommand(admin_command) => {
+                let answer = self.decide(node, ctx, *admin_command);
+                node.send(ctx, from, Message::Answer(answer));
             }
             Message::Answer(answer) => self.relay_answer(node, ctx, from, answer),
             Message::Tick => {}
             Message::Closed => self.lose(node, ctx, from),
             Message::Up => self.welcome(node, ctx, from),
-            Message::News(notice) => self.hear_news(node, ctx, from, *notice),
-            Message::Have(notice) => self.hear_mention(node, ctx, from, *notice),
+            Message::Broadcast(notice) => self.handle_broadcast(node, ctx, from, *notice),
+            Message::Have(notice) => self.handle_i_have(node, ctx, from, *notice),
             Message::Graft(notice) => self.graft(node, ctx, from, *notice),
             Message::Known(notice) => node.trees.settle(from, notice),
             Message::Prune(root) => node.trees.set(*root, from, false),
             Message::Compare(digest) => self.compare(node, ctx, from, *digest),
-            Message::Metadata(told) => self.repair(node, ctx, from, &told.0, told.1),
-            _ => self.hear_of_keys(node, ctx, from, message),
+            Message::Metadata(entry) => self.repair(node, ctx, from, &entry.0, entry.1),
+            _ => self.handle_store_message(node, ctx, from, message),
         }
         if node.admission.is_some() {
             self.commit_when_ready(node, ctx);
@@ -361,15 +360,15 @@ impl Protocol for Riak {
         match order {
             Order::Do(request) => match request.deed {
                 "join" => self.join(node, ctx, request.other),
-                "leave" => self.forward(node, ctx, Errand::Plan(ctx.me, Change::Leave)),
-                "force-remove" => self.forward(node, ctx, Errand::Plan(request.other, Change::Remove)),
-                "commit" => self.forward(node, ctx, Errand::Commit),
+                "leave" => self.forward(node, ctx, AdminCommand::Plan(ctx.me, Change::Leave)),
+                "force-remove" => self.forward(node, ctx, AdminCommand::Plan(request.other, Change::Remove)),
+                "commit" => self.forward(node, ctx, AdminCommand::Commit),
                 "down" => self.mark_down(node, ctx, request.other),
                 _ => self.serve(node, ctx, request),
             },
             _ => {
-                if let Some(told) = node.metadata.write((), order, ctx.me, 0, ctx.now) {
-                    self.broadcast(node, ctx, told);
+                if let Some(entry) = node.metadata.write((), order, ctx.me, 0, ctx.now) {
+                    self.broadcast(node, ctx, entry);
                 }
             }
         }
@@ -388,11 +387,11 @@ impl Protocol for Riak {
         if knows { Knowledge::Removed } else { Knowledge::Susceptible }
     }
 
-    fn belief(&self, commons: &Views<Verdict>, observer: NodeId, subject: NodeId) -> Belief {
+    fn belief(&self, commons: &Views<PeerStatus>, observer: NodeId, subject: NodeId) -> Belief {
         commons.get(observer, subject).0
     }
 
-    fn census<'a>(&self, commons: &'a Views<Verdict>) -> Option<Cow<'a, Census>> {
+    fn census<'a>(&self, commons: &'a Views<PeerStatus>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
     }
 
@@ -408,7 +407,7 @@ impl Protocol for Riak {
     }
 
     /// Includes the ranges that this node covers as a fallback for nodes that it sees as down.
-    fn ranges(&self, me: NodeId, node: &Node, commons: &Views<Verdict>) -> Vec<(Range, bool)> {
+    fn ranges(&self, me: NodeId, node: &Node, commons: &Views<PeerStatus>) -> Vec<(Range, bool)> {
         let parts = node.ring.owners.parts(me, |other| other == me || commons.get(me, other).0 == Belief::Alive);
         parts.into_iter().map(|part| (part, true)).collect()
     }
@@ -434,11 +433,11 @@ impl Protocol for Riak {
         hasher.add(u64::from(node.asked) << 32 | u64::from(node.epochs));
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Verdict>, hasher: &mut Fingerprint) {
+    fn fingerprint_commons(&self, commons: &Views<PeerStatus>, hasher: &mut Fingerprint) {
         commons.fingerprint(hasher);
     }
 
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Verdict>) -> usize {
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<PeerStatus>) -> usize {
         nodes.map(Node::size).sum::<usize>() + commons.size()
     }
 }
@@ -467,22 +466,24 @@ impl Riak {
     }
 
     /// Dispatches the messages about stored keys: requests, handoff and anti-entropy.
-    fn hear_of_keys(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
+    fn handle_store_message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match message {
-            Message::CheckMailbox(errand) => node.tell(ctx, from, Message::MailboxOk(*errand)),
-            Message::MailboxOk(errand) => self.forward_put(node, ctx, *errand, Some(from)),
-            Message::Task(errand, origin, task) => self.receive_put(node, ctx, from, *origin, *errand, task),
-            Message::Accepted(errand) => _ = node.forwards.remove(errand),
-            Message::Outcome(errand, outcome) => self.finish(node, ctx, *errand, outcome),
+            Message::CheckMailbox(admin_command) => node.send(ctx, from, Message::MailboxOk(*admin_command)),
+            Message::MailboxOk(admin_command) => self.forward_put(node, ctx, *admin_command, Some(from)),
+            Message::Task(admin_command, origin, task) => {
+                self.receive_put(node, ctx, from, *origin, *admin_command, task)
+            }
+            Message::Accepted(admin_command) => _ = node.forwards.remove(admin_command),
+            Message::Outcome(admin_command, outcome) => self.finish(node, ctx, *admin_command, outcome),
             Message::Read(job, key) => {
                 node.touch_fallbacks(ctx, key);
                 let versions = Rc::new(node.versions(key));
-                node.tell(ctx, from, Message::Found(*job, versions));
+                node.send(ctx, from, Message::Found(*job, versions));
             }
             Message::Found(job, versions) => self.found(node, ctx, from, *job, versions),
             Message::Write(job, owner, entry) => {
                 node.keep(ctx, *owner, entry);
-                node.tell(ctx, from, Message::Written(*job, entry.0.clone(), entry.1.digest()));
+                node.send(ctx, from, Message::Written(*job, entry.0.clone(), entry.1.digest()));
             }
             Message::Written(job, key, digest) => self.written(node, ctx, from, *job, key, *digest),
             Message::Handoff(partition, entries) => self.take_partition(node, ctx, from, *partition, entries),

@@ -2,7 +2,7 @@
 //! steps: they stage changes, and then commit them together.
 
 use super::claimant::Change;
-use super::message::{Errand, Message};
+use super::message::{AdminCommand, Message};
 use super::ring::{Document, Status};
 use super::watcher::is_up;
 use super::{Ctx, Node, Riak};
@@ -77,15 +77,15 @@ pub const DOWN: Deed = Deed {
 
 impl Riak {
     /// Runs an admin command on the claimant, forwarding it if that is another node.
-    pub(super) fn forward(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: Errand) {
+    pub(super) fn forward(&self, node: &mut Node, ctx: &mut Ctx<'_>, admin_command: AdminCommand) {
         let claimant = node.ring.claimant;
         let command = ctx.defer_reply();
         if claimant == ctx.me {
-            let answer = self.decide(node, ctx, errand);
+            let answer = self.decide(node, ctx, admin_command);
             ctx.reply_to(command, answer);
         } else if is_up(ctx, claimant) {
             node.forwarded.push((claimant, command));
-            node.tell(ctx, claimant, Message::Errand(errand));
+            node.send(ctx, claimant, Message::AdminCommand(admin_command));
         } else {
             ctx.reply_to(command, format!("The claimant, node {claimant}, is down."));
         }
@@ -99,13 +99,13 @@ impl Riak {
     }
 
     /// On the claimant, stages a change or commits the plan. Returns the reply for the operator.
-    pub(super) fn decide(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: Errand) -> Rc<str> {
+    pub(super) fn decide(&self, node: &mut Node, ctx: &mut Ctx<'_>, admin_command: AdminCommand) -> Rc<str> {
         if node.ring.claimant != ctx.me {
             return "This node is not the claimant.".into();
         }
-        match errand {
-            Errand::Plan(subject, change) => self.plan(node, subject, change),
-            Errand::Commit => self.commit(node, ctx),
+        match admin_command {
+            AdminCommand::Plan(subject, change) => self.plan(node, subject, change),
+            AdminCommand::Commit => self.commit(node, ctx),
         }
     }
 
@@ -156,10 +156,10 @@ impl Riak {
     /// Marks an unreachable member as down, so that ring changes no longer wait for it.
     pub(super) fn mark_down(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         if is_up(ctx, subject) {
-            return ctx.say(format!("Node {subject} is up."));
+            return ctx.reply(format!("Node {subject} is up."));
         }
         if !node.ring.all().contains(&subject) {
-            return ctx.say(format!("Node {subject} is not a member of the cluster."));
+            return ctx.reply(format!("Node {subject} is not a member of the cluster."));
         }
         let mut ring = Document::clone(&node.ring);
         ring.declare(ctx.me, subject, Status::Down);
@@ -171,11 +171,11 @@ impl Riak {
     /// Starts to join the cluster of the seed node `contact`, by requesting its ring.
     pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, contact: NodeId) {
         if node.ring.all().len() > 1 {
-            return ctx.say("This node is already a member of a cluster.");
+            return ctx.reply("This node is already a member of a cluster.");
         }
         if contact != NodeId::NOBODY && contact != ctx.me {
             node.admission.iter_mut().for_each(|admission| admission.contact = contact);
-            node.tell(ctx, contact, Message::Ask);
+            node.send(ctx, contact, Message::Ask);
         }
     }
 

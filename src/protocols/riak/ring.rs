@@ -138,7 +138,7 @@ impl Document {
     /// Returns the nodes whose status satisfies `is_meant`.
     pub fn with(&self, is_meant: impl Fn(Status) -> bool) -> Vec<NodeId> {
         let members = self.members.iter().enumerate().filter(|(_, member)| is_meant(member.status));
-        members.map(|(place, _)| NodeId::at(place)).collect()
+        members.map(|(index, _)| NodeId::at(index)).collect()
     }
 
     /// Returns the members that take part in gossip: all except those marked down (`active_members`).
@@ -300,8 +300,8 @@ fn join(one: &Clock, other: &Clock) -> Clock {
 /// Returns the `count` children of `node` in a tree of the sorted `members`. The tree wraps around, so the leaves'
 /// children start again at the root (`riak_core_util: build_tree`).
 pub fn branches(members: &[NodeId], node: NodeId, count: usize) -> Vec<NodeId> {
-    let Ok(place) = members.binary_search(&node) else { return Vec::new() };
-    (1..=count).map(|branch| members[(count * place + branch) % members.len()]).collect()
+    let Ok(index) = members.binary_search(&node) else { return Vec::new() };
+    (1..=count).map(|branch| members[(count * index + branch) % members.len()]).collect()
 }
 
 #[cfg(test)]

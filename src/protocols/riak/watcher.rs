@@ -38,22 +38,22 @@ impl PeerConnection {
 
 impl Node {
     /// Sends `message`, and records that the connection needs no keepalive at the next tick.
-    pub(super) fn tell(&mut self, ctx: &mut Ctx<'_>, to: NodeId, message: Message) {
+    pub(super) fn send(&mut self, ctx: &mut Ctx<'_>, to: NodeId, message: Message) {
         self.connections[to.index()].said = true;
         ctx.send(to, message);
     }
 
     /// Records that a message has arrived from `from`, so the connection is open.
-    pub(super) fn hear(&mut self, from: NodeId) {
+    pub(super) fn receive(&mut self, from: NodeId) {
         let connection = &mut self.connections[from.index()];
         (connection.is_open, connection.heard) = (true, true);
     }
 }
 
 /// Sets this node's view of `subject` to `belief`, and reports an event if that is a change.
-pub fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
+pub fn set_status(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
     if subject != ctx.me && ctx.commons.get(ctx.me, subject).0 != belief {
-        ctx.commons.set(ctx.me, subject, super::Verdict(belief));
+        ctx.commons.set(ctx.me, subject, super::PeerStatus(belief));
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
 }
@@ -66,8 +66,8 @@ pub fn is_up(ctx: &Ctx<'_>, node: NodeId) -> bool {
 impl Riak {
     /// Sends a keepalive on each idle connection, and closes those that have been silent for `TICKS` ticks.
     pub(super) fn tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        for place in 0..node.connections.len() {
-            let (other, connection) = (NodeId::at(place), &mut node.connections[place]);
+        for index in 0..node.connections.len() {
+            let (other, connection) = (NodeId::at(index), &mut node.connections[index]);
             if !connection.is_open {
                 continue;
             }
@@ -106,7 +106,7 @@ impl Riak {
         ctx.disconnect(other, DISTRIBUTION);
         if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
             ctx.mark("down").about(other);
-            judge(ctx, other, Belief::Dead);
+            set_status(ctx, other, Belief::Dead);
         }
     }
 
@@ -115,7 +115,7 @@ impl Riak {
         let me = ctx.me;
         for other in to.iter().filter(|other| **other != me) {
             ctx.mark("announce");
-            node.tell(ctx, *other, Message::Up);
+            node.send(ctx, *other, Message::Up);
         }
         node.reports = node.reports.wrapping_add(1);
         ctx.set_timer(self.config.gossip_interval, Timer::Report(node.reports));
@@ -134,7 +134,7 @@ impl Riak {
         let is_back = !is_up(ctx, from) && node.ring.all().contains(&from);
         ctx.mark("up").holds(is_back);
         if is_back {
-            judge(ctx, from, Belief::Alive);
+            set_status(ctx, from, Belief::Alive);
             self.report(node, ctx, &[from]);
         }
     }

@@ -16,14 +16,14 @@ impl<V: Payload> RumorOf<V> {
         from: NodeId,
         message: &repair::Message<V>,
     ) {
-        if let Some(answer) = self.repair.answer(&node.table, message, ctx.frozen_round, ctx.dice) {
+        if let Some(answer) = self.repair.answer(&node.table, message, ctx.sync_round, ctx.dice) {
             ctx.send(from, Message::Repair(answer));
         }
         let mut needed = false;
-        for told in message.updates() {
-            if self.learn(node, ctx, told, from, Means::Repair) || is_news(node, ctx, told.update) {
+        for entry in message.updates() {
+            if self.learn(node, ctx, entry, from, Means::Repair) || is_news(node, ctx, entry.update) {
                 needed = true;
-                ctx.note(Note::Needed(told.update));
+                ctx.note(Note::Needed(entry.update));
             }
         }
         if !needed && !message.updates().is_empty() {

@@ -1,6 +1,6 @@
 //! Feedback: a receiver says whether it needed a rumor, and only contacts that were not needed count toward the stop rule.
 
-use super::{Heat, Judged, Node, RumorOf, Stop};
+use super::{Node, RumorOf, RumorState, Stop, UpdateFeedback};
 use crate::kit::content::Payload;
 use crate::kit::repair::Direction;
 use crate::kit::table::Row;
@@ -21,10 +21,10 @@ impl<V: Payload> RumorOf<V> {
         &self,
         node: &mut Node<V>,
         ctx: &mut Context<'_, Self>,
-        judged: &[Judged],
+        items: &[UpdateFeedback],
         asked: bool,
     ) {
-        for Judged { update, needed } in judged {
+        for UpdateFeedback { update, needed } in items {
             let row = node.table.row_mut(update.subject);
             let Some(row) = row.filter(|row| row.update.version == update.version && row.mark.hot) else { continue };
             match (asked, needed) {
@@ -51,7 +51,7 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    fn reset_counter(&self, row: &mut Row<Heat, V>) {
+    fn reset_counter(&self, row: &mut Row<RumorState, V>) {
         if self.reset {
             row.mark.count = 0;
         }

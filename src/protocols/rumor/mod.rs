@@ -16,23 +16,23 @@
 //! of a cycle, and a useful contact resets the counter.
 
 mod anti_entropy;
+mod fast_path;
 mod feedback;
 mod knobs;
 mod listing;
 mod report;
 mod spread;
-mod sprint;
 
 use crate::fingerprint::Fingerprint;
 use crate::kit::broadcast_queue::retransmit_limit;
 use crate::kit::content::{self, Content, GRACE, Payload, Rule};
-use crate::kit::few::Few;
 use crate::kit::repair::{self, Direction, Exchange};
-use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, Told, Updates, VALUE_BYTES, told_bytes};
+use crate::kit::small_list::SmallList;
+use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, UpdateEntry, Updates, VALUE_BYTES, entry_bytes};
 use crate::knob::{Problem, Zero};
 use crate::protocol::{
-    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter, Shape,
-    Silence, Sprint, Start, Update, View, Wire,
+    Alarm, Context, FastPath, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter,
+    Shape, Silence, Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -76,13 +76,13 @@ enum Stop {
     /// Stop after sending the update this many times.
     Sends(u32),
     /// Stop after receiving the update this many times.
-    Heard(u32),
+    Received(u32),
 }
 
 /// The state of one node.
 #[derive(Clone, Debug)]
 pub struct Node<V = ()> {
-    table: Table<Heat, V>,
+    table: Table<RumorState, V>,
     /// Incoming contacts since this node's last round, counted toward the connection limit.
     taken: u16,
     /// How many more peers this node may try in this round after a `Busy` reply.
@@ -98,9 +98,8 @@ impl<V> Default for Node<V> {
 }
 
 /// Per-rumor state: whether the node is spreading an update, and its progress toward the stop rule.
-#[doc(alias = "RumorState")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Heat {
+pub struct RumorState {
     hot: bool,
     count: u16,
     /// Feedback on this node's replies since its last round, as the flags [`WANTED`] and [`UNWANTED`].
@@ -111,9 +110,9 @@ const WANTED: u8 = 1;
 const UNWANTED: u8 = 2;
 
 /// The initial state of an update that the node will spread.
-const HOT: Heat = Heat { hot: true, count: 0, feedback: 0 };
+const HOT: RumorState = RumorState { hot: true, count: 0, feedback: 0 };
 /// The state of an update that the node stores without spreading it.
-const COLD: Heat = Heat { hot: false, ..HOT };
+const COLD: RumorState = RumorState { hot: false, ..HOT };
 
 /// A rumor mongering message.
 ///
@@ -130,7 +129,7 @@ pub enum Message<V = ()> {
     /// Answers a `Request` or an `Exchange` with the sender's hot updates.
     Reply(Updates<V>),
     /// Reports which of the received updates were new. `asked` is `true` if they arrived in a `Reply`.
-    Feedback { judged: Few<Judged>, asked: bool },
+    Feedback { feedback: SmallList<UpdateFeedback>, asked: bool },
     /// Rejects a contact because the sender has reached its connection limit.
     Busy,
     /// An anti-entropy message.
@@ -139,7 +138,7 @@ pub enum Message<V = ()> {
 
 /// Feedback on one update: whether it was new to the receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Judged {
+pub struct UpdateFeedback {
     update: Update,
     needed: bool,
 }
@@ -220,9 +219,9 @@ impl<V: Payload> Protocol for RumorOf<V> {
         Node::default()
     }
 
-    fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
-        let turned = Self::new(settings)?;
-        Ok(Self { repair_armed: turned.repairing || self.repair_armed, ..turned })
+    fn reconfigured(&self, settings: &Settings) -> Result<Self, Problem> {
+        let reconfigured = Self::new(settings)?;
+        Ok(Self { repair_armed: reconfigured.repairing || self.repair_armed, ..reconfigured })
     }
 
     fn adapt(&self, before: &Self, _: &mut Node<V>, ctx: &mut Context<'_, Self>) {
@@ -236,10 +235,10 @@ impl<V: Payload> Protocol for RumorOf<V> {
             ctx.mark("restart");
             // The hot flags are not persisted, so a restarted node stops spreading its updates.
             for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
-                spread::cool(row, ctx);
+                spread::stop_spreading(row, ctx);
             }
         }
-        let deleted = node.table.rows().iter().filter_map(|row| row.says.deleted_at());
+        let deleted = node.table.rows().iter().filter_map(|row| row.payload.deleted_at());
         deleted.for_each(|at| self.schedule_purge(ctx, at));
         ctx.tick(self.interval, Timer::Turn);
         if self.repair_armed {
@@ -258,7 +257,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
                 if self.repairing
                     && let Some(peer) = ctx.choose(1).first()
                 {
-                    let message = self.repair.open(&node.table, ctx.frozen_round, ctx.dice);
+                    let message = self.repair.open(&node.table, ctx.sync_round, ctx.dice);
                     ctx.mark("reconcile");
                     ctx.send(*peer, Message::Repair(message));
                 }
@@ -284,14 +283,14 @@ impl<V: Payload> Protocol for RumorOf<V> {
             return;
         }
         match message {
-            Message::Push(updates) => self.hear(node, ctx, from, updates, false),
+            Message::Push(updates) => self.receive(node, ctx, from, updates, false),
             Message::Request => self.reply(node, ctx, from),
             Message::Exchange(updates) => {
                 self.reply(node, ctx, from);
-                self.hear(node, ctx, from, updates, false);
+                self.receive(node, ctx, from, updates, false);
             }
-            Message::Reply(updates) => self.hear(node, ctx, from, updates, true),
-            Message::Feedback { judged, asked } => self.handle_feedback(node, ctx, judged, *asked),
+            Message::Reply(updates) => self.receive(node, ctx, from, updates, true),
+            Message::Feedback { feedback, asked } => self.handle_feedback(node, ctx, feedback, *asked),
             Message::Busy => self.hunt(node, ctx),
             Message::Repair(message) => self.compare(node, ctx, from, message),
         }
@@ -306,25 +305,25 @@ impl<V: Payload> Protocol for RumorOf<V> {
     }
 
     fn order(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, order: Order<'_>) {
-        if let Some(told) = node.table.write(self.rule, order, ctx.me, node.writes, ctx.now) {
-            if told.update.subject == ctx.me {
-                node.writes = told.update.version;
+        if let Some(entry) = node.table.write(self.rule, order, ctx.me, node.writes, ctx.now) {
+            if entry.update.subject == ctx.me {
+                node.writes = entry.update.version;
             }
-            self.learn(node, ctx, &told, NodeId::NOBODY, Means::Own);
+            self.learn(node, ctx, &entry, NodeId::NOBODY, Means::Own);
         } else if order == Order::Remove {
-            ctx.say(content::NOTHING_TO_DELETE);
+            ctx.reply(content::NOTHING_TO_DELETE);
         }
     }
 
     #[inline(always)]
     fn wire(&self, message: &Message<V>) -> Wire {
-        let told = message.updates();
+        let entry = message.updates();
         let named = match message {
-            Message::Feedback { judged, .. } => judged.len() as u32,
+            Message::Feedback { feedback, .. } => feedback.len() as u32,
             _ => 0,
         };
-        let says = told.iter().map(|told| told.says.bytes()).sum::<u32>();
-        let plain = HEADER_BYTES + told_bytes(told.len() as u32, self.value_bytes) + says + named * NAME_BYTES;
+        let content = entry.iter().map(|entry| entry.payload.bytes()).sum::<u32>();
+        let plain = HEADER_BYTES + entry_bytes(entry.len() as u32, self.value_bytes) + content + named * NAME_BYTES;
         let (kind, payload) = match message {
             Message::Push(_) => (0, plain),
             Message::Request => (1, plain),
@@ -337,30 +336,30 @@ impl<V: Payload> Protocol for RumorOf<V> {
         Wire {
             kind,
             payload,
-            tells: !told.is_empty(),
+            tells: !entry.is_empty(),
             opens: message.opens_contact() || matches!(message, Message::Repair(m) if m.opens()),
             stream: false,
         }
     }
 
     fn corrupted(&self, message: &Message<V>) -> Option<Message<V>> {
-        let poisoned: Updates<V> = message.updates().iter().map(Told::poisoned).collect();
+        let corrupted: Updates<V> = message.updates().iter().map(UpdateEntry::corrupted).collect();
         match message {
-            Message::Push(_) => Some(Message::Push(poisoned)),
-            Message::Exchange(_) => Some(Message::Exchange(poisoned)),
-            Message::Reply(_) => Some(Message::Reply(poisoned)),
+            Message::Push(_) => Some(Message::Push(corrupted)),
+            Message::Exchange(_) => Some(Message::Exchange(corrupted)),
+            Message::Reply(_) => Some(Message::Reply(corrupted)),
             _ => None,
         }
     }
 
     #[inline(always)]
     fn carries(&self, message: &Message<V>, update: Update) -> bool {
-        message.updates().iter().any(|told| told.update.covers(update))
+        message.updates().iter().any(|entry| entry.update.covers(update))
     }
 
     #[inline(always)]
-    fn merely_tells(&self, message: &Message<V>) -> bool {
-        let counts = self.limit > 0 || self.uses_feedback() || matches!(self.stop, Stop::Heard(_));
+    fn is_skippable(&self, message: &Message<V>) -> bool {
+        let counts = self.limit > 0 || self.uses_feedback() || matches!(self.stop, Stop::Received(_));
         // Only updates without a payload qualify. With payloads, a node can purge a tombstone and later learn the
         // update again, so even a duplicate must reach the handler.
         size_of::<V>() == 0 && !counts && matches!(message, Message::Push(_) | Message::Reply(_))
@@ -384,10 +383,10 @@ impl<V: Payload> Protocol for RumorOf<V> {
     }
 
     fn view(&self, node: &Node<V>) -> View {
-        let known = |row: &Row<Heat, V>| {
+        let known = |row: &Row<RumorState, V>| {
             let left = match self.stop {
-                Stop::Sends(_) | Stop::Counter(_) | Stop::Heard(_) if !row.mark.hot => Some(0),
-                Stop::Sends(limit) | Stop::Counter(limit) | Stop::Heard(limit) => {
+                Stop::Sends(_) | Stop::Counter(_) | Stop::Received(_) if !row.mark.hot => Some(0),
+                Stop::Sends(limit) | Stop::Counter(limit) | Stop::Received(limit) => {
                     Some(limit.saturating_sub(u32::from(row.mark.count)))
                 }
                 Stop::Never | Stop::Coin(_) => None,
@@ -402,12 +401,12 @@ impl<V: Payload> Protocol for RumorOf<V> {
         Silence { comes: self.stop != Stop::Never, is_final: !self.repairing }
     }
 
-    fn sprint(settings: &Settings) -> Option<Box<dyn Sprint>> {
-        if size_of::<V>() == 0 { sprint::of(Rumor::new(settings).ok()?, settings) } else { None }
+    fn fast_path(settings: &Settings) -> Option<Box<dyn FastPath>> {
+        if size_of::<V>() == 0 { fast_path::of(Rumor::new(settings).ok()?, settings) } else { None }
     }
 
     fn fingerprint(&self, node: &Node<V>, hasher: &mut Fingerprint) {
-        node.table.fingerprint(hasher, |Heat { hot, count, feedback }| {
+        node.table.fingerprint(hasher, |RumorState { hot, count, feedback }| {
             let [low, high] = count.to_le_bytes().map(u64::from);
             low | u64::from(*hot) << 8 | u64::from(*feedback) << 9 | high << 11
         });
@@ -422,16 +421,16 @@ impl Portable for Rumor {
     fn is_plausible(&self, message: &Message, _: NodeId, nodes: u32) -> bool {
         match message {
             Message::Push(updates) | Message::Exchange(updates) | Message::Reply(updates) => {
-                updates.iter().all(|told| told.update.is_plausible(nodes))
+                updates.iter().all(|entry| entry.update.is_plausible(nodes))
             }
-            Message::Feedback { judged, .. } => judged.iter().all(|judged| judged.update.is_plausible(nodes)),
+            Message::Feedback { feedback, .. } => feedback.iter().all(|feedback| feedback.update.is_plausible(nodes)),
             Message::Request | Message::Busy => true,
             Message::Repair(message) => self.repair.is_plausible(message, nodes),
         }
     }
 
     fn telling(&self, updates: Vec<Update>) -> Option<Message> {
-        Some(Message::Push(updates.into_iter().map(Told::from).collect()))
+        Some(Message::Push(updates.into_iter().map(UpdateEntry::from).collect()))
     }
 }
 
@@ -444,21 +443,21 @@ impl Rumor {
     /// Returns the two states that a node can have on the fast path: without, and with, the first update of `writer`.
     fn plain_nodes(&self, writer: NodeId) -> (Node, Node) {
         let mut knowing = Node::default();
-        knowing.table.take(&Told::from(Update { subject: writer, version: 1 }), Keys::ONE, 0, HOT);
+        knowing.table.take(&UpdateEntry::from(Update { subject: writer, version: 1 }), Keys::ONE, 0, HOT);
         (Node::default(), knowing)
     }
 
     /// Returns the kind and size of an `Exchange` message that carries `told` updates.
-    fn wire_of(&self, told: u32) -> Wire {
-        let update = Told::from(Update::default());
-        self.wire(&Message::Exchange((0..told).map(|_| update).collect()))
+    fn wire_of(&self, entry: u32) -> Wire {
+        let update = UpdateEntry::from(Update::default());
+        self.wire(&Message::Exchange((0..entry).map(|_| update).collect()))
     }
 }
 
 impl<V> Message<V> {
     /// Returns the updates that this message carries.
     #[inline(always)]
-    pub fn updates(&self) -> &[Told<V>] {
+    pub fn updates(&self) -> &[UpdateEntry<V>] {
         match self {
             Self::Push(updates) | Self::Exchange(updates) | Self::Reply(updates) => updates,
             Self::Repair(message) => message.updates(),
@@ -479,7 +478,7 @@ impl Stop {
             "counter" => Self::Counter(k),
             "coin" => Self::Coin(k),
             "sends" => Self::Sends(k),
-            "heard" => Self::Heard(k),
+            "heard" => Self::Received(k),
             _ => Self::Sends(retransmit_limit(k, settings.nodes)),
         }
     }

@@ -114,9 +114,9 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
             Message::Repair(repair) => self.repair.card(repair),
             Message::Request => Card::titled("Send me your updates."),
             Message::Busy => Card::titled("I am at my connection limit."),
-            Message::Feedback { judged, .. } => Card::new(judged.iter().map(|judged| {
-                let label = if judged.needed { "New to me" } else { "Already known" };
-                Row::new(label, vec![Item::write(judged.update)])
+            Message::Feedback { feedback, .. } => Card::new(feedback.iter().map(|feedback| {
+                let label = if feedback.needed { "New to me" } else { "Already known" };
+                Row::new(label, vec![Item::write(feedback.update)])
             })),
             _ if message.updates().is_empty() => Card::titled("No updates."),
             _ => cards::updates(message.updates(), Keys::ONE),

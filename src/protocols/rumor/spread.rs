@@ -1,9 +1,9 @@
 //! The rumor rule: whom a node contacts in a round, what it does with a rumor that it receives, and when it stops.
 
-use super::{COLD, HOT, Heat, Judged, Message, Node, RumorOf, Stop};
+use super::{COLD, HOT, Message, Node, RumorOf, RumorState, Stop, UpdateFeedback};
 use crate::kit::content::Payload;
 use crate::kit::repair::Direction;
-use crate::kit::table::{Keys, Row, Told, Updates};
+use crate::kit::table::{Keys, Row, UpdateEntry, Updates};
 use crate::protocol::{Context, Means, NodeId, Note, Update};
 
 impl<V: Payload> RumorOf<V> {
@@ -68,7 +68,7 @@ impl<V: Payload> RumorOf<V> {
 
     /// Handles received updates, and sends feedback on them if the stop rule uses it.
     #[inline(always)]
-    pub(super) fn hear(
+    pub(super) fn receive(
         &self,
         node: &mut Node<V>,
         ctx: &mut Context<'_, Self>,
@@ -78,16 +78,16 @@ impl<V: Payload> RumorOf<V> {
     ) {
         if !self.uses_feedback() {
             // A plain loop, because `for_each` is not inlined here and would cost a call per message.
-            for told in updates.iter() {
-                self.receive_update(node, ctx, from, told);
+            for entry in updates.iter() {
+                self.receive_update(node, ctx, from, entry);
             }
         } else if !updates.is_empty() {
-            let judged = updates.iter().map(|told| {
-                let needed = self.receive_update(node, ctx, from, told);
-                Judged { update: told.update, needed }
+            let feedback = updates.iter().map(|entry| {
+                let needed = self.receive_update(node, ctx, from, entry);
+                UpdateFeedback { update: entry.update, needed }
             });
-            let judged = judged.collect();
-            ctx.send(from, Message::Feedback { judged, asked });
+            let feedback = feedback.collect();
+            ctx.send(from, Message::Feedback { feedback, asked });
         }
     }
 
@@ -98,18 +98,18 @@ impl<V: Payload> RumorOf<V> {
         node: &mut Node<V>,
         ctx: &mut Context<'_, Self>,
         from: NodeId,
-        told: &Told<V>,
+        entry: &UpdateEntry<V>,
     ) -> bool {
-        let needed = self.learn(node, ctx, told, from, Means::Rumor) || is_news(node, ctx, told.update);
-        if let Stop::Heard(_) = self.stop
-            && let Some(row) = node.table.row_mut(told.update.subject)
+        let needed = self.learn(node, ctx, entry, from, Means::Rumor) || is_news(node, ctx, entry.update);
+        if let Stop::Received(_) = self.stop
+            && let Some(row) = node.table.row_mut(entry.update.subject)
             && row.mark.hot
-            && row.update == told.update
+            && row.update == entry.update
         {
             self.count_toward_stop(row, ctx);
         }
         if needed {
-            ctx.note(Note::Needed(told.update));
+            ctx.note(Note::Needed(entry.update));
         } else {
             ctx.knew_it();
         }
@@ -122,58 +122,58 @@ impl<V: Payload> RumorOf<V> {
         &self,
         node: &mut Node<V>,
         ctx: &mut Context<'_, Self>,
-        told: &Told<V>,
+        entry: &UpdateEntry<V>,
         from: NodeId,
         means: Means,
     ) -> bool {
         let hot = means != Means::Repair || self.stop == Stop::Never;
         let mark = if hot { HOT } else { COLD };
-        let round = ctx.frozen_round.unwrap_or(0);
-        let Some(replaced) = node.table.take(told, Keys::ONE, round, mark) else {
-            ctx.mark("newer").not_newer(told.update, || node.table.version(told.update.subject));
+        let round = ctx.sync_round.unwrap_or(0);
+        let Some(replaced) = node.table.take(entry, Keys::ONE, round, mark) else {
+            ctx.mark("newer").not_newer(entry.update, || node.table.version(entry.update.subject));
             return false;
         };
         let held = replaced.version();
-        ctx.mark("newer").newer(told.update, held);
+        ctx.mark("newer").newer(entry.update, held);
         ctx.mark("start").holds(hot);
         ctx.mark("spread").flag(hot);
-        ctx.mark("store").newer(told.update, held);
+        ctx.mark("store").newer(entry.update, held);
         let was_hot = replaced.0.is_some_and(|row| row.mark.hot);
         if was_hot != hot {
             ctx.note(Note::Spreading(hot));
         }
-        ctx.note(Note::Learned { update: told.update, held, from, means });
-        if let Some(at) = told.says.deleted_at() {
+        ctx.note(Note::Learned { update: entry.update, held, from, means });
+        if let Some(at) = entry.payload.deleted_at() {
             self.schedule_purge(ctx, at);
         }
         true
     }
 
     /// Counts one contact toward the stop rule, and stops spreading the update if the rule is met.
-    pub(super) fn count_toward_stop(&self, row: &mut Row<Heat, V>, ctx: &mut Context<'_, Self>) {
+    pub(super) fn count_toward_stop(&self, row: &mut Row<RumorState, V>, ctx: &mut Context<'_, Self>) {
         // The count saturates at 255 unless the send limit is higher. The state hashes of saved runs depend on this.
         let ceiling = if let Stop::Sends(limit) = self.stop { limit.max(255) } else { 255 };
         row.mark.count += u16::from(u32::from(row.mark.count) < ceiling);
         let stops = match self.stop {
             Stop::Never => false,
-            Stop::Counter(limit) | Stop::Sends(limit) | Stop::Heard(limit) => u32::from(row.mark.count) >= limit,
+            Stop::Counter(limit) | Stop::Sends(limit) | Stop::Received(limit) => u32::from(row.mark.count) >= limit,
             Stop::Coin(k) => ctx.dice.below(k) == 0,
         };
         if stops {
             match self.stop {
-                Stop::Counter(k) | Stop::Sends(k) | Stop::Heard(k) if k > 1 => {
+                Stop::Counter(k) | Stop::Sends(k) | Stop::Received(k) if k > 1 => {
                     ctx.mark("stop").numbers(row.mark.count, k)
                 }
                 _ => ctx.mark("stop"),
             };
-            cool(row, ctx);
+            stop_spreading(row, ctx);
         }
     }
 
     /// Counts one send of each hot update toward the stop rule. Used by the rules that ignore feedback.
     pub(super) fn count_send(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
-        let frozen_round = ctx.frozen_round;
-        for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot && !is_fresh(row, frozen_round)) {
+        let sync_round = ctx.sync_round;
+        for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot && !is_fresh(row, sync_round)) {
             self.count_toward_stop(row, ctx);
         }
     }
@@ -187,7 +187,7 @@ impl<V: Payload> RumorOf<V> {
     /// Returns `true` if every send counts toward the stop rule, without feedback ("blind" in Demers et al.).
     #[inline]
     pub(super) fn is_blind(&self) -> bool {
-        !matches!(self.stop, Stop::Never | Stop::Heard(_)) && !self.uses_feedback()
+        !matches!(self.stop, Stop::Never | Stop::Received(_)) && !self.uses_feedback()
     }
 
     /// Counts an incoming contact, and returns `true` if it is within the connection limit.
@@ -225,26 +225,26 @@ impl<V: Payload> Node<V> {
 
 /// Returns `true` if `row` was learned in the current synchronous round. Such a row is not spread until the next.
 #[inline]
-pub(super) fn is_fresh<V>(row: &Row<Heat, V>, frozen_round: Option<u32>) -> bool {
-    frozen_round.is_some_and(|round| row.round == round)
+pub(super) fn is_fresh<V>(row: &Row<RumorState, V>, sync_round: Option<u32>) -> bool {
+    sync_round.is_some_and(|round| row.round == round)
 }
 
 /// Returns `true` if the node learned `update` earlier in this synchronous round, so a duplicate still counts as
 /// needed.
 #[inline]
 pub(super) fn is_news<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>, update: Update) -> bool {
-    let fresh = |row: &Row<Heat, V>| is_fresh(row, ctx.frozen_round) && row.update == update;
-    ctx.frozen_round.is_some() && node.table.row(update.subject).is_some_and(fresh)
+    let fresh = |row: &Row<RumorState, V>| is_fresh(row, ctx.sync_round) && row.update == update;
+    ctx.sync_round.is_some() && node.table.row(update.subject).is_some_and(fresh)
 }
 
 /// Returns the hot updates that the node may send now.
 #[inline(always)]
 pub(super) fn hot<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>) -> Updates<V> {
-    let told = node.table.rows().iter().filter(|row| row.mark.hot && !is_fresh(row, ctx.frozen_round));
-    told.map(Row::told).collect()
+    let entry = node.table.rows().iter().filter(|row| row.mark.hot && !is_fresh(row, ctx.sync_round));
+    entry.map(Row::entry).collect()
 }
 
-pub(super) fn cool<V: Payload>(row: &mut Row<Heat, V>, ctx: &mut Context<'_, RumorOf<V>>) {
+pub(super) fn stop_spreading<V: Payload>(row: &mut Row<RumorState, V>, ctx: &mut Context<'_, RumorOf<V>>) {
     row.mark.hot = false;
     ctx.note(Note::Spreading(false));
 }

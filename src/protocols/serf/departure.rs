@@ -37,7 +37,7 @@ impl Serf {
 
     /// Leaves memberlist once the leave intent is out of the broadcast queue. The leave message can then go out in the
     /// remaining packets of the same tick.
-    pub(super) fn depart_when_said(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+    pub(super) fn leave_when_broadcast(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let is_own = |intent: &Intent| intent.subject == ctx.me && intent.kind == Kind::Leave;
         if node.phase == Phase::Intends && !node.intents.iter().any(is_own) {
             self.depart(node, ctx);

@@ -3,8 +3,8 @@
 
 use super::members::MAX_QUEUE_DEPTH;
 use super::{Ctx, Node, Serf};
-use crate::kit::broadcast_queue::News;
-use crate::kit::table::{Keys, Told};
+use crate::kit::broadcast_queue::Broadcast;
+use crate::kit::table::{Keys, UpdateEntry};
 use crate::protocol::{Means, NodeId, Note, Update};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +23,7 @@ pub struct Event {
     pub bytes: u32,
 }
 
-impl News for Event {
+impl Broadcast for Event {
     /// Returns `None`, because Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
     fn topic(&self) -> Option<u16> {
         None
@@ -97,7 +97,7 @@ impl Serf {
             return false;
         }
         let update = event.update;
-        if let Some(replaced) = node.heard.take(&Told::from(update), Keys::ONE, 0, ()) {
+        if let Some(replaced) = node.heard.take(&UpdateEntry::from(update), Keys::ONE, 0, ()) {
             ctx.note(Note::Learned { update, held: replaced.version(), from, means });
             if means != Means::Own {
                 ctx.note(Note::Needed(update));

@@ -2,7 +2,7 @@
 //! handleNodeJoinIntent, handleNodeLeaveIntent, forceLeave, reconnect, reap`).
 
 use super::{Ctx, Node, REAP_INTERVAL, Serf, Timer};
-use crate::kit::broadcast_queue::News;
+use crate::kit::broadcast_queue::Broadcast;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
@@ -103,7 +103,7 @@ pub enum Kind {
     Prune,
 }
 
-impl News for Intent {
+impl Broadcast for Intent {
     /// Returns `None`, because Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
     fn topic(&self) -> Option<u16> {
         None
@@ -118,13 +118,13 @@ impl News for Intent {
 
 /// A member that has failed or left, and when this agent learned of it.
 #[derive(Clone, Copy, Debug)]
-pub struct Gone {
+pub struct Departed {
     subject: NodeId,
     since: Instant,
     failed: bool,
 }
 
-impl Gone {
+impl Departed {
     /// Packs the fields into one number for the run's state hash.
     pub fn fingerprint(&self) -> u64 {
         self.since.micros() << 20 ^ u64::from(self.subject.number()) << 1 | u64::from(self.failed)
@@ -133,12 +133,12 @@ impl Gone {
 
 /// An intent about an unknown member, and when it was received.
 #[derive(Clone, Copy, Debug)]
-pub struct Heard {
+pub struct BufferedIntent {
     intent: Intent,
     at: Instant,
 }
 
-impl Heard {
+impl BufferedIntent {
     /// Packs the intent into one number for the run's state hash.
     pub fn fingerprint(&self) -> u64 {
         u64::from(self.intent.ltime) << 32 | u64::from(self.intent.subject.number()) << 2 | self.intent.kind as u64
@@ -226,7 +226,7 @@ impl Serf {
             Status::None | Status::Left | Status::Failed => return None,
         };
         node.leaving -= u32::from(status == Status::Left);
-        node.gone.push(Gone { subject, since: ctx.steady, failed: status == Status::Failed });
+        node.gone.push(Departed { subject, since: ctx.steady, failed: status == Status::Failed });
         ctx.commons.records.set(ctx.me, subject, Record::new(status, record.ltime()));
         Some(belief)
     }
@@ -312,8 +312,8 @@ impl Serf {
     pub(super) fn reap(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(REAP_INTERVAL, Timer::Reap);
         let now = ctx.steady;
-        let keep = |gone: &Gone| if gone.failed { self.reconnect_timeout } else { self.tombstone_timeout };
-        let is_old = |gone: &&Gone| now.since(gone.since) > keep(gone);
+        let keep = |gone: &Departed| if gone.failed { self.reconnect_timeout } else { self.tombstone_timeout };
+        let is_old = |gone: &&Departed| now.since(gone.since) > keep(gone);
         let old: Vec<NodeId> = node.gone.iter().filter(is_old).map(|gone| gone.subject).collect();
         old.into_iter().for_each(|subject| self.erase(node, ctx, subject));
         node.heard_intents.retain(|heard| now.since(heard.at) <= RECENT_INTENT);
@@ -324,7 +324,7 @@ impl Serf {
 
 /// Stores an intent about an unknown member, unless one at least as recent is stored. Returns `true` if it did.
 fn remember(node: &mut Node, ctx: &Ctx<'_>, intent: Intent) -> bool {
-    let heard = Heard { intent, at: ctx.steady };
+    let heard = BufferedIntent { intent, at: ctx.steady };
     match node.heard_intents.iter_mut().find(|heard| heard.intent.subject == intent.subject) {
         Some(known) if intent.ltime <= known.intent.ltime => return false,
         Some(known) => *known = heard,

@@ -3,7 +3,7 @@
 use super::Serf;
 use super::events::Event;
 use super::members::Intent;
-use super::packets::{Above, Packet};
+use super::packets::{Packet, SerfPayload};
 use crate::protocol::{NodeId, Portable, Update};
 
 /// The limit for a plausible Lamport time: about three days at a thousand events per second.
@@ -12,10 +12,10 @@ const LATEST: u32 = 1 << 28;
 impl Portable for Serf {
     fn is_plausible(&self, packet: &Packet, to: NodeId, nodes: u32) -> bool {
         let is_intent = |intent: &Intent| intent.ltime < LATEST && (1..=nodes).contains(&intent.subject.number());
-        let above = match &packet.above {
-            Above::Nothing => true,
-            Above::News(news) => news.intents.iter().all(is_intent),
-            Above::State(state) => {
+        let serf = match &packet.serf {
+            SerfPayload::Nothing => true,
+            SerfPayload::Broadcasts(broadcast) => broadcast.intents.iter().all(is_intent),
+            SerfPayload::State(state) => {
                 let clocks = [state.ltime, state.event_ltime].iter().all(|time| (1..LATEST).contains(time));
                 clocks
                     && state.records.len() <= nodes as usize
@@ -24,7 +24,7 @@ impl Portable for Serf {
         };
         let is_event =
             |event: &Event| event.ltime < LATEST && event.bytes <= MAX_BYTES && event.update.is_plausible(nodes);
-        above && packet.events().all(is_event) && self.swim.is_plausible(&packet.below, to, nodes)
+        serf && packet.events().all(is_event) && self.swim.is_plausible(&packet.memberlist, to, nodes)
     }
 
     fn telling(&self, updates: Vec<Update>) -> Option<Packet> {

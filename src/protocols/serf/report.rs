@@ -1,7 +1,7 @@
 //! Reports Serf's state and messages for display.
 
 use super::members::{Kind, Status};
-use super::packets::Above;
+use super::packets::SerfPayload;
 use super::{Commons, Node, Packet, Serf};
 use crate::belief::Countdown;
 use crate::protocol::{NodeId, Reporter};
@@ -66,7 +66,7 @@ impl Reporter<Self> for Serf {
         commons: &Commons,
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
-        self.swim.liveness_counter(me, &node.member, &commons.standings, member)
+        self.swim.liveness_counter(me, &node.member, &commons.member_states, member)
     }
 
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
@@ -77,7 +77,7 @@ impl Reporter<Self> for Serf {
     /// left.
     fn dials(&self, me: NodeId, node: &Node, commons: &Commons, peer: NodeId) -> bool {
         let has_failed = matches!(commons.records.get(me, peer).status(), Status::Failed);
-        has_failed || self.swim.dials(me, &node.member, &commons.standings, peer)
+        has_failed || self.swim.dials(me, &node.member, &commons.member_states, peer)
     }
 
     fn listings(&self) -> &'static [Listing] {
@@ -93,11 +93,11 @@ impl Packet {
     /// Describes the packet's contents for display. `global` maps a node ID in the gossip pool to its ID in the
     /// cluster.
     pub(crate) fn card(&self, global: &dyn Fn(NodeId) -> NodeId) -> Card {
-        let card = self.below.card(global).with(self.events().map(|event| Row::update(event.update)));
-        match &self.above {
-            Above::Nothing => card,
-            Above::State(state) => card.with([Row::detail("Lamport time", state.ltime)]),
-            Above::News(news) => card.with(news.intents.iter().map(|intent| {
+        let card = self.memberlist.card(global).with(self.events().map(|event| Row::update(event.update)));
+        match &self.serf {
+            SerfPayload::Nothing => card,
+            SerfPayload::State(state) => card.with([Row::detail("Lamport time", state.ltime)]),
+            SerfPayload::Broadcasts(broadcast) => card.with(broadcast.intents.iter().map(|intent| {
                 let label = if matches!(intent.kind, Kind::Join) { "Join intent" } else { "Leave intent" };
                 Row { version: Some(intent.ltime), ..Row::detail(label, format!("node {}", global(intent.subject))) }
             })),

@@ -1,12 +1,12 @@
 //! Disseminates updates, both in periodic gossip packets and piggybacked on probe traffic (memberlist's `state.go:
 //! gossip`, `net.go: sendMsg`, `queue.go`, `util.go: kRandomNodes`).
 
-use super::message::{Body, Broadcast, COMPOUND, EVENT, Fact, Message};
-use super::standing::State;
-use super::{Ctx, Node, Swim, Timer, standing};
-use crate::kit::broadcast_queue::{News, retransmit_limit};
-use crate::kit::few::Few;
-use crate::kit::table::{Keys, Told};
+use super::member_state::State;
+use super::message::{Body, COMPOUND, EVENT, MemberUpdate, Message, UserBroadcast};
+use super::{Ctx, Node, Swim, Timer, member_state};
+use crate::kit::broadcast_queue::{Broadcast, retransmit_limit};
+use crate::kit::small_list::SmallList;
+use crate::kit::table::{Keys, UpdateEntry};
 use crate::protocol::{Means, NodeId, Note, Update};
 use smallvec::SmallVec;
 
@@ -19,11 +19,11 @@ impl Swim {
         if node.leaving {
             self.quit_if_leave_sent(node, ctx);
         }
-        let has_news = !node.facts.is_empty() || !node.broadcasts.is_empty() || node.carries;
+        let has_news = !node.member_updates.is_empty() || !node.broadcasts.is_empty() || node.carries;
         if !self.config.gossip || !has_news {
             return;
         }
-        node.facts.prefetch_header();
+        node.member_updates.prefetch_header();
         for target in self.choose_listeners(node, ctx) {
             let packet = self.pack(node, ctx, Body::Gossip);
             if packet.is_idle() && !node.carries {
@@ -41,8 +41,8 @@ impl Swim {
         let is_fresh = |ctx: &Ctx<'_>, subject| {
             dead_members.iter().any(|record| record.is_of(subject) && record.age(ctx.steady) <= recent)
         };
-        let listens = |ctx: &Ctx<'_>, target| match standing(ctx, target).state() {
-            Some(State::Alive | State::Suspect | State::Condemned) => target != ctx.me,
+        let listens = |ctx: &Ctx<'_>, target| match member_state(ctx, target).state() {
+            Some(State::Alive | State::Suspect | State::DeclaredDead) => target != ctx.me,
             Some(State::Dead) => is_fresh(ctx, target),
             _ => false,
         };
@@ -84,24 +84,28 @@ impl Swim {
     }
 
     /// Sends a datagram that piggybacks only the given membership update.
-    pub(super) fn send_with(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, fact: Fact) {
-        let bytes = self.config.format.body_bytes(&body) + fact.bytes() + 3 * COMPOUND;
-        ctx.send(to, Message { body, facts: Few::One(fact), told: Few::None, bytes });
+    pub(super) fn send_with(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, update: MemberUpdate) {
+        let bytes = self.config.format.body_bytes(&body) + update.bytes() + 3 * COMPOUND;
+        ctx.send(to, Message { body, member_updates: SmallList::One(update), entry: SmallList::None, bytes });
     }
 
     /// Sends a message over TCP, together with the user updates in `told`.
-    pub(super) fn send_stream(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, told: &[Update]) {
-        let events = self.compressed(told.len() as u32 * (EVENT + self.config.payload_bytes));
+    pub(super) fn send_stream(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, entry: &[Update]) {
+        let events = self.compressed(entry.len() as u32 * (EVENT + self.config.payload_bytes));
         let bytes = self.config.format.body_bytes(&body) + events;
-        ctx.send(to, Message { body, facts: Few::None, told: told.iter().copied().collect(), bytes });
+        ctx.send(to, Message { body, member_updates: SmallList::None, entry: entry.iter().copied().collect(), bytes });
     }
 
     /// Builds a datagram with membership updates first and user broadcasts second, so churn can starve the latter.
     #[inline(always)]
     pub(super) fn pack(&self, node: &mut Node, ctx: &mut Ctx<'_>, body: Body) -> Message {
-        let mut packet =
-            Message { bytes: self.config.format.body_bytes(&body), body, facts: Few::None, told: Few::None };
-        if !node.facts.is_empty() || !node.broadcasts.is_empty() {
+        let mut packet = Message {
+            bytes: self.config.format.body_bytes(&body),
+            body,
+            member_updates: SmallList::None,
+            entry: SmallList::None,
+        };
+        if !node.member_updates.is_empty() || !node.broadcasts.is_empty() {
             self.fill(node, ctx, &mut packet);
         }
         packet
@@ -112,9 +116,9 @@ impl Swim {
         let limit = retransmit_limit(self.config.retransmit_mult, node.members);
         let budget = self.config.packet_bytes.saturating_sub(packet.bytes + COMPOUND);
         let mut left = budget;
-        packet.facts = node.facts.take(&mut left, COMPOUND, limit);
+        packet.member_updates = node.member_updates.take(&mut left, COMPOUND, limit);
         if let spreading @ 1.. = node.broadcasts.len() {
-            packet.told = node.broadcasts.take(&mut left, COMPOUND, limit).iter().map(|told| told.update).collect();
+            packet.entry = node.broadcasts.take(&mut left, COMPOUND, limit).iter().map(|entry| entry.update).collect();
             (node.broadcasts.len()..spreading).for_each(|_| ctx.note(Note::Spreading(false)));
         }
         packet.bytes += budget - left + if budget == left { 0 } else { COMPOUND };
@@ -127,8 +131,8 @@ impl Swim {
     }
 
     /// Handles the user broadcasts received from `from`.
-    pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, told: &[Update], means: Means) {
-        for update in told {
+    pub(super) fn receive(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, entry: &[Update], means: Means) {
+        for update in entry {
             if self.take_up(node, ctx, *update, from, means) {
                 ctx.note(Note::Needed(*update));
             } else {
@@ -141,7 +145,7 @@ impl Swim {
     /// Stores a user update and queues it for rebroadcast, if it is new. Returns whether it was. The caller must flush
     /// the queue.
     fn take_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means) -> bool {
-        let Some(replaced) = node.heard.take(&Told::from(update), Keys::ONE, 0, ()) else {
+        let Some(replaced) = node.heard.take(&UpdateEntry::from(update), Keys::ONE, 0, ()) else {
             ctx.mark("update").not_newer(update, || node.heard.version(update.subject));
             return false;
         };
@@ -154,7 +158,7 @@ impl Swim {
         if is_first || node.broadcasts.iter().all(|sent| sent.update.subject != update.subject) {
             ctx.note(Note::Spreading(true));
         }
-        node.broadcasts.push_lazily(Broadcast { update, bytes: EVENT + self.config.payload_bytes });
+        node.broadcasts.push_lazily(UserBroadcast { update, bytes: EVENT + self.config.payload_bytes });
         ctx.note(Note::Learned { update, held: replaced.version(), from, means });
         true
     }

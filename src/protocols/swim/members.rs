@@ -8,11 +8,11 @@
 //!
 //! Every accepted update is rebroadcast with its original source.
 
-use super::message::Fact;
-use super::standing::{Standing, State};
-use super::{Ctx, Node, Swim, Timer, standing};
+use super::member_state::{MemberState, State};
+use super::message::MemberUpdate;
+use super::{Ctx, Node, Swim, Timer, member_state};
+use crate::kit::capacity::{reserve_one, shrink};
 use crate::kit::prefetch;
-use crate::kit::snug::{give_back, make_room};
 use crate::kit::suspicion::{Accusation, MAX_WAIT, Suspicion};
 use crate::protocol::{Limit, NodeId, Note};
 use crate::time::{Duration, Instant};
@@ -34,9 +34,9 @@ pub struct DeadMember {
 }
 
 impl DeadMember {
-    fn new(fact: Fact, now: Instant) -> Self {
-        let left = fact.standing().state() == Some(State::Left);
-        Self { since_ms: (now.micros() / 1_000) as u32, subject: fact.subject().number() as u16, left }
+    fn new(update: MemberUpdate, now: Instant) -> Self {
+        let left = update.member_state().state() == Some(State::Left);
+        Self { since_ms: (now.micros() / 1_000) as u32, subject: update.subject().number() as u16, left }
     }
 
     pub fn is_of(self, subject: NodeId) -> bool {
@@ -62,119 +62,123 @@ impl Node {
 impl Swim {
     /// Applies a list of membership updates. Most are stale, so each batch is filtered cheaply first.
     #[inline]
-    pub(super) fn learn_all(&self, node: &mut Node, ctx: &mut Ctx<'_>, facts: &[Fact]) {
-        for facts in facts.chunks(BATCH) {
-            let prefetches = self.is_large() && facts.len() > 2;
+    pub(super) fn learn_all(&self, node: &mut Node, ctx: &mut Ctx<'_>, member_updates: &[MemberUpdate]) {
+        for member_updates in member_updates.chunks(BATCH) {
+            let prefetches = self.is_large() && member_updates.len() > 2;
             if prefetches {
                 prefetch_node(node);
-                ctx.commons.prefetch(ctx.me, facts.iter().map(Fact::subject));
-                node.facts.prefetch_tail();
+                ctx.commons.prefetch(ctx.me, member_updates.iter().map(MemberUpdate::subject));
+                node.member_updates.prefetch_tail();
             }
-            let mut held = [Standing::UNKNOWN; BATCH];
-            let told = facts.iter().zip(&mut held).map(|(fact, held)| (fact.subject(), (fact.standing(), held)));
-            let mut news = ctx.commons.which(ctx.me, told, |standing, (told, held)| {
-                *held = standing;
-                standing.may_yield_to(told)
+            let mut held = [MemberState::UNKNOWN; BATCH];
+            let entry = member_updates
+                .iter()
+                .zip(&mut held)
+                .map(|(update, held)| (update.subject(), (update.member_state(), held)));
+            let mut broadcast = ctx.commons.which(ctx.me, entry, |member_state, (entry, held)| {
+                *held = member_state;
+                member_state.may_yield_to(entry)
             });
-            if prefetches && news != 0 {
-                let deaths = set_bits(news).filter(|index| facts[*index].standing().is_gone()).count();
-                node.suspicions.prefetch(set_bits(news).map(|index| held[index].place()));
+            if prefetches && broadcast != 0 {
+                let deaths =
+                    set_bits(broadcast).filter(|index| member_updates[*index].member_state().is_gone()).count();
+                node.suspicions.prefetch(set_bits(broadcast).map(|index| held[index].index()));
                 // Declaring a member dead moves the last suspicion into the freed index, so prefetch the states of the
                 // last suspects too.
-                node.suspicions.last_subjects(deaths).for_each(|subject| _ = black_box(standing(ctx, subject)));
+                node.suspicions.last_subjects(deaths).for_each(|subject| _ = black_box(member_state(ctx, subject)));
             }
             // Clear the bits of repeated accusations. The processor cannot predict which those are, so avoid branching.
-            for index in set_bits(news) {
-                news ^= u32::from(is_repeated(node, held[index], facts[index])) << index;
+            for index in set_bits(broadcast) {
+                broadcast ^= u32::from(is_repeated(node, held[index], member_updates[index])) << index;
             }
-            set_bits(news).for_each(|index| self.learn(node, ctx, facts[index]));
+            set_bits(broadcast).for_each(|index| self.learn(node, ctx, member_updates[index]));
         }
     }
 
     /// Applies one membership update, unless it is stale.
-    pub(super) fn learn(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact) {
-        let held = standing(ctx, fact.subject());
-        if !held.yields_to(fact.standing()) {
+    pub(super) fn learn(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: MemberUpdate) {
+        let held = member_state(ctx, update.subject());
+        if !held.yields_to(update.member_state()) {
             return;
         }
-        if fact.subject() == ctx.me {
+        if update.subject() == ctx.me {
             // Refute an accusation, or an alive message left over from this node's previous process.
             if !node.leaving {
-                ctx.mark("about me").numbers(fact.standing().incarnation(), held.incarnation());
-                self.refute(node, ctx, fact.standing().incarnation());
+                ctx.mark("about me").numbers(update.member_state().incarnation(), held.incarnation());
+                self.refute(node, ctx, update.member_state().incarnation());
             }
             return;
         }
-        match fact.standing().state() {
-            Some(State::Suspect) if held.is_suspect() => self.confirm(node, ctx, fact, held),
-            Some(State::Suspect) => self.suspect(node, ctx, fact, held),
-            Some(State::Alive) => self.revive(node, ctx, fact, held),
-            _ => self.mark_dead_or_left(node, ctx, fact, held),
+        match update.member_state().state() {
+            Some(State::Suspect) if held.is_suspect() => self.confirm(node, ctx, update, held),
+            Some(State::Suspect) => self.suspect(node, ctx, update, held),
+            Some(State::Alive) => self.revive(node, ctx, update, held),
+            _ => self.mark_dead_or_left(node, ctx, update, held),
         }
     }
 
     /// Marks a member alive. It may be new, refuting a suspicion, or back after being declared dead.
-    fn revive(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
-        if held == Standing::UNKNOWN {
+    fn revive(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: MemberUpdate, held: MemberState) {
+        if held == MemberState::UNKNOWN {
             node.members += 1;
         } else if held.is_suspect() {
             remove_suspicion(node, ctx, held);
         } else if held.is_gone() {
-            node.dead_members.retain(|record| !record.is_of(fact.subject()));
+            node.dead_members.retain(|record| !record.is_of(update.subject()));
         }
-        self.believe(node, ctx, fact, held);
+        self.believe(node, ctx, update, held);
     }
 
-    fn suspect(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
-        let terms = &self.config.terms;
-        let suspicion = Suspicion::new(fact.subject(), fact.source(), ctx.steady, node.members, terms);
+    fn suspect(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: MemberUpdate, held: MemberState) {
+        let suspicion_config = &self.config.suspicion_config;
+        let suspicion = Suspicion::new(update.subject(), update.source(), ctx.steady, node.members, suspicion_config);
         if suspicion.deadline().since(ctx.steady) >= MAX_WAIT {
             ctx.reach(Limit::SuspicionTimeout);
         }
-        self.believe(node, ctx, fact, held);
-        let place = node.suspicions.insert(suspicion);
-        let state = if terms.expected(node.members) == 0 { State::Condemned } else { State::Suspect };
-        let standing = Standing::new(state, fact.standing().incarnation());
-        ctx.commons.set(ctx.me, fact.subject(), standing.with_place(place));
+        self.believe(node, ctx, update, held);
+        let index = node.suspicions.insert(suspicion);
+        let state = if suspicion_config.expected(node.members) == 0 { State::DeclaredDead } else { State::Suspect };
+        let member_state = MemberState::new(state, update.member_state().incarnation());
+        ctx.commons.set(ctx.me, update.subject(), member_state.with_index(index));
         set_alarm(node, ctx, suspicion.deadline());
     }
 
     /// Counts a confirmation of an existing suspicion, and rebroadcasts it if the accuser is new.
-    fn confirm(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
-        let accusation = node.suspicions.accuse(held.place(), fact.source(), &self.config.terms);
+    fn confirm(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: MemberUpdate, held: MemberState) {
+        let accusation = node.suspicions.accuse(held.index(), update.source(), &self.config.suspicion_config);
         if accusation == Accusation::Known {
             return;
         }
-        let deadline = node.suspicions.at_mut(held.place()).deadline();
-        if accusation == Accusation::Convinces {
-            let condemned = Standing::new(State::Condemned, held.incarnation());
-            ctx.commons.set(ctx.me, fact.subject(), condemned.with_place(held.place()));
+        let deadline = node.suspicions.at_mut(held.index()).deadline();
+        if accusation == Accusation::FinalConfirmation {
+            let declared_dead = MemberState::new(State::DeclaredDead, held.incarnation());
+            ctx.commons.set(ctx.me, update.subject(), declared_dead.with_index(held.index()));
         }
-        ctx.mark("confirm").about(fact.subject());
-        node.facts.push_lazily(fact);
+        ctx.mark("confirm").about(update.subject());
+        node.member_updates.push_lazily(update);
         set_alarm(node, ctx, deadline);
     }
 
     /// Marks a member as dead or left, and ends any suspicion of it.
-    fn mark_dead_or_left(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
+    fn mark_dead_or_left(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: MemberUpdate, held: MemberState) {
         if held.is_suspect() {
             remove_suspicion(node, ctx, held);
         }
-        make_room(&mut node.dead_members);
-        node.dead_members.push(DeadMember::new(fact, ctx.steady));
-        self.believe(node, ctx, fact, held);
+        reserve_one(&mut node.dead_members);
+        node.dead_members.push(DeadMember::new(update, ctx.steady));
+        self.believe(node, ctx, update, held);
     }
 
     /// Stores a membership update, queues it for rebroadcast, and reports any change of status.
     #[inline(always)]
-    fn believe(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
-        ctx.commons.set(ctx.me, fact.subject(), fact.standing());
-        node.facts.push_lazily(fact);
-        let belief = fact.standing().belief();
-        ctx.mark("override").about(fact.subject()).belief(belief);
+    fn believe(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: MemberUpdate, held: MemberState) {
+        ctx.commons.set(ctx.me, update.subject(), update.member_state());
+        node.member_updates.push_lazily(update);
+        let belief = update.member_state().belief();
+        ctx.mark("override").about(update.subject()).belief(belief);
         if belief != held.belief() {
-            let source = if fact.source() == ctx.me { NodeId::NOBODY } else { fact.source() };
-            ctx.note(Note::Believes { subject: fact.subject(), belief, source });
+            let source = if update.source() == ctx.me { NodeId::NOBODY } else { update.source() };
+            ctx.note(Note::Believes { subject: update.subject(), belief, source });
         }
     }
 
@@ -183,19 +187,19 @@ impl Swim {
         let incarnation = node.incarnation.max(accused) + 1;
         ctx.mark("refute").change(node.incarnation, incarnation);
         node.incarnation = incarnation;
-        if Standing::alive(incarnation).incarnation() < incarnation {
+        if MemberState::alive(incarnation).incarnation() < incarnation {
             ctx.reach(Limit::Incarnation);
         }
-        ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
+        ctx.commons.set(ctx.me, ctx.me, MemberState::alive(node.incarnation));
         node.health.worsen(1);
-        node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));
+        node.member_updates.push_lazily(MemberUpdate::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
     /// Initializes a new process's member list with only itself, and queues its alive message.
     pub(super) fn introduce(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.members = 1;
-        ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
-        node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));
+        ctx.commons.set(ctx.me, ctx.me, MemberState::alive(node.incarnation));
+        node.member_updates.push_lazily(MemberUpdate::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
     /// Handles the suspicion timer: declares dead every suspect whose deadline has passed.
@@ -205,25 +209,25 @@ impl Swim {
         }
         let now = ctx.steady.max(node.alarm);
         node.alarm = Instant::NEVER;
-        let (mut place, mut next) = (0, Instant::NEVER);
+        let (mut index, mut next) = (0, Instant::NEVER);
         if self.is_large() {
             prefetch_node(node);
             node.suspicions.prefetch_last(usize::MAX);
         }
-        while let Some(due) = node.suspicions.scan(place, now, &mut next) {
+        while let Some(due) = node.suspicions.scan(index, now, &mut next) {
             // Resume at the same index, because another suspicion moves there when this one is removed.
-            place = due;
+            index = due;
             let subject = node.suspicions.subject(due);
             if self.is_large() {
-                node.facts.prefetch_tail();
-                black_box(node.suspicions.last_subjects(1).next().map(|moved| standing(ctx, moved)));
+                node.member_updates.prefetch_tail();
+                black_box(node.suspicions.last_subjects(1).next().map(|moved| member_state(ctx, moved)));
             }
-            let held = standing(ctx, subject);
+            let held = member_state(ctx, subject);
             ctx.mark("condemn").about(subject);
             self.mark_dead_or_left(
                 node,
                 ctx,
-                Fact::dead(subject, held.incarnation(), ctx.me, &self.config.format),
+                MemberUpdate::dead(subject, held.incarnation(), ctx.me, &self.config.format),
                 held,
             );
         }
@@ -235,29 +239,29 @@ impl Swim {
         let keep = self.config.gossip_to_the_dead;
         let erased = node.dead_members.partition_point(|record| record.age(ctx.steady) > keep);
         for record in node.dead_members.drain(..erased) {
-            ctx.commons.set(ctx.me, NodeId::new(u32::from(record.subject)), Standing::UNKNOWN);
+            ctx.commons.set(ctx.me, NodeId::new(u32::from(record.subject)), MemberState::UNKNOWN);
             node.members -= 1;
         }
-        give_back(&mut node.dead_members);
+        shrink(&mut node.dead_members);
     }
 }
 
 /// Prefetches the parts of a node's queue, dead list and suspicion list that an update is likely to touch.
 #[inline(always)]
 fn prefetch_node(node: &Node) {
-    node.facts.prefetch_header();
+    node.member_updates.prefetch_header();
     prefetch::item(node.dead_members.last(), |record| record.since_ms);
     // Declaring a member dead moves the last suspicion in the list, so prefetch more of the list's end once some
     // members are dead.
     node.suspicions.prefetch_last(if node.dead_members.is_empty() { 1 } else { 12 });
 }
 
-/// Returns whether the membership update `fact` repeats an accusation that was already counted. This is common during a
+/// Returns whether the membership update `update` repeats an accusation that was already counted. This is common during a
 /// failure.
 #[inline(always)]
-fn is_repeated(node: &Node, held: Standing, fact: Fact) -> bool {
-    let is_held = (held.code() == fact.standing().code()) & held.is_suspect();
-    is_held & node.suspicions.get(held.place()).is_some_and(|suspicion| suspicion.has_heard(fact.source()))
+fn is_repeated(node: &Node, held: MemberState, update: MemberUpdate) -> bool {
+    let is_held = (held.code() == update.member_state().code()) & held.is_suspect();
+    is_held & node.suspicions.get(held.index()).is_some_and(|suspicion| suspicion.has_heard(update.source()))
 }
 
 /// Returns the positions of the set bits, lowest first.
@@ -271,9 +275,9 @@ fn set_bits(mut bits: u32) -> impl Iterator<Item = usize> {
 }
 
 /// Removes a suspicion. If another one moves to its index, updates the index in that suspect's state.
-fn remove_suspicion(node: &mut Node, ctx: &mut Ctx<'_>, held: Standing) {
-    if let Some(moved) = node.suspicions.remove(held.place()) {
-        let there = standing(ctx, moved).with_place(held.place());
+fn remove_suspicion(node: &mut Node, ctx: &mut Ctx<'_>, held: MemberState) {
+    if let Some(moved) = node.suspicions.remove(held.index()) {
+        let there = member_state(ctx, moved).with_index(held.index());
         ctx.commons.set(ctx.me, moved, there);
     }
 }
@@ -295,8 +299,10 @@ mod tests {
     fn a_dead_members_age_is_correct_after_fifty_days() {
         for days in [0, 49, 50, 400] {
             let died_at = Instant::ZERO + Duration::from_secs(86_400 * days);
-            let record =
-                DeadMember::new(Fact::dead(NodeId::new(1), 1, NodeId::new(2), &Format::with_metadata(0)), died_at);
+            let record = DeadMember::new(
+                MemberUpdate::dead(NodeId::new(1), 1, NodeId::new(2), &Format::with_metadata(0)),
+                died_at,
+            );
             assert_eq!(
                 record.age(died_at + Duration::from_micros(30_000_123)),
                 Duration::from_micros(30_000_123),

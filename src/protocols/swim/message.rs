@@ -3,11 +3,11 @@
 //! Sizes follow memberlist's MessagePack encoding, which includes field names (`net.go`, `util.go: encode`). They
 //! assume 12-character names, IPv4 and small incarnations; [`Format`] adjusts them to the settings.
 
-use super::standing::{Standing, State};
+use super::member_state::{MemberState, State};
 use super::wire::Format;
-use crate::kit::broadcast_queue::News;
-use crate::kit::few::Few;
-use crate::protocol::{MessageKind, NodeId, Shape, Update, Urgency};
+use crate::kit::broadcast_queue::Broadcast;
+use crate::kit::small_list::SmallList;
+use crate::protocol::{MessageKind, NodeId, Priority, Shape, Update};
 use serde::{Deserialize, Serialize};
 
 /// A memberlist message with its piggybacked updates.
@@ -16,9 +16,9 @@ pub struct Message {
     /// The primary message, such as a ping or an ack.
     pub body: Body,
     /// The piggybacked membership updates.
-    pub facts: Few<Fact>,
+    pub member_updates: SmallList<MemberUpdate>,
     /// The piggybacked user broadcasts.
-    pub told: Few<Update>,
+    pub entry: SmallList<Update>,
     /// The size in bytes, excluding transport headers.
     pub bytes: u32,
 }
@@ -41,9 +41,9 @@ pub enum Body {
     /// The reply to a TCP ping.
     StreamAck { sequence: u32 },
     /// A push-pull request with the sender's full member list.
-    Sync(Box<[Standing]>),
+    Sync(Box<[MemberState]>),
     /// A push-pull reply with the sender's full member list.
-    SyncReply(Box<[Standing]>),
+    SyncReply(Box<[MemberState]>),
 }
 
 impl Message {
@@ -51,16 +51,21 @@ impl Message {
     ///
     /// memberlist handles pings and acks immediately but queues updates, with alive messages first (`net.go:
     /// handleCommand`).
-    #[doc(alias = "defer")]
-    pub fn put_aside(&mut self) -> Vec<(Urgency, Self)> {
+    pub fn defer(&mut self) -> Vec<(Priority, Self)> {
         if self.body.is_stream() {
             return Vec::new();
         }
-        let piece = |facts, told| Self { facts, told, ..Self::idle() };
-        let urgency = |fact: &Fact| if fact.standing().is_alive() { Urgency::Urgent } else { Urgency::Plain };
-        let (facts, told) = (std::mem::take(&mut self.facts), std::mem::take(&mut self.told));
-        let facts = facts.iter().map(|fact| (urgency(fact), piece(Few::One(*fact), Few::None)));
-        facts.chain(told.iter().map(|update| (Urgency::Plain, piece(Few::None, Few::One(*update))))).collect()
+        let part = |member_updates, entry| Self { member_updates, entry, ..Self::idle() };
+        let priority = |member_update: &MemberUpdate| {
+            if member_update.member_state().is_alive() { Priority::High } else { Priority::Normal }
+        };
+        let (member_updates, entry) = (std::mem::take(&mut self.member_updates), std::mem::take(&mut self.entry));
+        let member_updates = member_updates
+            .iter()
+            .map(|member_update| (priority(member_update), part(SmallList::One(*member_update), SmallList::None)));
+        member_updates
+            .chain(entry.iter().map(|update| (Priority::Normal, part(SmallList::None, SmallList::One(*update)))))
+            .collect()
     }
 }
 
@@ -117,7 +122,7 @@ impl Body {
             Self::Ack { .. } | Self::StreamAck { .. } => 20,
             Self::Nack { .. } => 11,
             Self::Sync(members) | Self::SyncReply(members) => {
-                let known = members.iter().filter(|standing| **standing != Standing::UNKNOWN).count() as u32;
+                let known = members.iter().filter(|member_state| **member_state != MemberState::UNKNOWN).count() as u32;
                 31 + known * (MEMBER + NAME + raw(metadata))
             }
         }
@@ -133,38 +138,42 @@ fn raw(length: u32) -> u32 {
 /// A membership update: memberlist's alive, suspect or dead message. Packed into eight bytes, because millions may be
 /// queued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[doc(alias = "membership update")]
-pub struct Fact {
+pub struct MemberUpdate {
     subject: u16,
     source: u16,
-    /// The state and incarnation, as encoded by [`Standing::code`].
+    /// The state and incarnation, as encoded by [`MemberState::code`].
     code: u16,
     bytes: u16,
 }
 
-impl Fact {
+impl MemberUpdate {
     /// Creates an alive message for `subject`. Its size includes the member's metadata.
     pub fn alive(subject: NodeId, incarnation: u32, format: &Format) -> Self {
-        Self::new(subject, subject, Standing::alive(incarnation), 56 + format.name_bytes + raw(format.metadata_bytes))
+        Self::new(
+            subject,
+            subject,
+            MemberState::alive(incarnation),
+            56 + format.name_bytes + raw(format.metadata_bytes),
+        )
     }
 
     /// Creates a message saying that `source` suspects `subject`.
     pub fn suspect(subject: NodeId, incarnation: u32, source: NodeId, format: &Format) -> Self {
-        Self::new(subject, source, Standing::new(State::Suspect, incarnation), 27 + 2 * format.name_bytes)
+        Self::new(subject, source, MemberState::new(State::Suspect, incarnation), 27 + 2 * format.name_bytes)
     }
 
     /// Creates a message in which `source` declares `subject` dead. If they are the same node, it means that the node
     /// has left.
     pub fn dead(subject: NodeId, incarnation: u32, source: NodeId, format: &Format) -> Self {
         let state = if source == subject { State::Left } else { State::Dead };
-        Self::new(subject, source, Standing::new(state, incarnation), 27 + 2 * format.name_bytes)
+        Self::new(subject, source, MemberState::new(state, incarnation), 27 + 2 * format.name_bytes)
     }
 
-    fn new(subject: NodeId, source: NodeId, standing: Standing, bytes: u32) -> Self {
+    fn new(subject: NodeId, source: NodeId, member_state: MemberState, bytes: u32) -> Self {
         Self {
             subject: subject.number() as u16,
             source: source.number() as u16,
-            code: standing.code(),
+            code: member_state.code(),
             bytes: bytes as u16,
         }
     }
@@ -183,12 +192,12 @@ impl Fact {
 
     /// Returns the state and incarnation that this update announces.
     #[inline]
-    pub fn standing(&self) -> Standing {
-        Standing::from_code(self.code)
+    pub fn member_state(&self) -> MemberState {
+        MemberState::from_code(self.code)
     }
 }
 
-impl News for Fact {
+impl Broadcast for MemberUpdate {
     #[inline]
     fn topic(&self) -> Option<u16> {
         Some(self.subject)
@@ -201,7 +210,7 @@ impl News for Fact {
 
 /// A user broadcast, sized like a Serf user event with a short name (`serf/messages.go: messageUserEvent`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Broadcast {
+pub struct UserBroadcast {
     /// The update being broadcast.
     pub update: Update,
     /// The broadcast's size in bytes.
@@ -211,7 +220,7 @@ pub struct Broadcast {
 /// Bytes of a user event, excluding its payload.
 pub const EVENT: u32 = 31;
 
-impl News for Broadcast {
+impl Broadcast for UserBroadcast {
     fn topic(&self) -> Option<u16> {
         Some(self.update.subject.number() as u16)
     }
@@ -232,22 +241,22 @@ mod tests {
         assert_eq!((Body::Ack { sequence }.bytes(0), Body::Nack { sequence }.bytes(0)), (20, 11));
         assert_eq!(
             (
-                Fact::suspect(node, 1, target, &Format::with_metadata(0)).bytes(),
-                Fact::dead(node, 1, target, &Format::with_metadata(0)).bytes()
+                MemberUpdate::suspect(node, 1, target, &Format::with_metadata(0)).bytes(),
+                MemberUpdate::dead(node, 1, target, &Format::with_metadata(0)).bytes()
             ),
             (51, 51)
         );
         assert_eq!(
-            [0, 100, 512].map(|metadata| Fact::alive(node, 1, &Format::with_metadata(metadata)).bytes()),
+            [0, 100, 512].map(|metadata| MemberUpdate::alive(node, 1, &Format::with_metadata(metadata)).bytes()),
             [68, 170, 582]
         );
-        let members = vec![Standing::alive(1); 100].into_boxed_slice();
+        let members = vec![MemberState::alive(1); 100].into_boxed_slice();
         // 100 nodes with 87 bytes of tags each come to 16.3 kB.
         assert_eq!(Body::Sync(members).bytes(87), 31 + 100 * (74 + 89));
     }
 
     #[test]
     fn a_fact_takes_eight_bytes() {
-        assert_eq!(size_of::<Fact>(), 8);
+        assert_eq!(size_of::<MemberUpdate>(), 8);
     }
 }

@@ -1,8 +1,8 @@
 //! Validates memberlist messages that come from outside the simulation.
 
 use super::Swim;
-use super::message::{Body, Fact, Message};
-use super::standing::{Standing, State};
+use super::member_state::{MemberState, State};
+use super::message::{Body, MemberUpdate, Message};
 use crate::protocol::{NodeId, Portable, Update};
 
 impl Portable for Swim {
@@ -10,16 +10,16 @@ impl Portable for Swim {
         let body = match &message.body {
             Body::IndirectPing { target, .. } => *target != to && exists(*target, nodes),
             Body::Sync(all) | Body::SyncReply(all) => {
-                all.len() <= nodes as usize && all.iter().all(|standing| standing.is_plausible())
+                all.len() <= nodes as usize && all.iter().all(|member_state| member_state.is_plausible())
             }
             _ => true,
         };
-        body && message.facts.iter().all(|fact| is_fact(fact, nodes))
-            && message.told.iter().all(|update| update.is_plausible(nodes))
+        body && message.member_updates.iter().all(|member_update| is_fact(member_update, nodes))
+            && message.entry.iter().all(|update| update.is_plausible(nodes))
     }
 
-    fn telling(&self, told: Vec<Update>) -> Option<Message> {
-        Some(Message { told: told.into(), ..Message::idle() })
+    fn telling(&self, entry: Vec<Update>) -> Option<Message> {
+        Some(Message { entry: entry.into(), ..Message::idle() })
     }
 }
 
@@ -27,9 +27,9 @@ fn exists(node: NodeId, nodes: u32) -> bool {
     (1..=nodes).contains(&node.number())
 }
 
-/// Returns whether `fact` is a valid membership update. `Condemned` is a local state, so it is never valid in one.
-fn is_fact(fact: &Fact, nodes: u32) -> bool {
-    let standing = fact.standing();
-    let is_news = standing != Standing::UNKNOWN && standing.state() != Some(State::Condemned);
-    is_news && standing.is_plausible() && exists(fact.subject(), nodes) && exists(fact.source(), nodes)
+/// Returns whether `update` is a valid membership update. `DeclaredDead` is a local state, so it is never valid in one.
+fn is_fact(update: &MemberUpdate, nodes: u32) -> bool {
+    let member_state = update.member_state();
+    let is_news = member_state != MemberState::UNKNOWN && member_state.state() != Some(State::DeclaredDead);
+    is_news && member_state.is_plausible() && exists(update.subject(), nodes) && exists(update.source(), nodes)
 }

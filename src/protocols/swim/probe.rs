@@ -3,10 +3,10 @@
 //! A node runs one probe at a time, starting one each probe interval. A probe ends with an ack or at its deadline,
 //! which is the probe interval scaled by the node's health score.
 
-use super::message::{Body, Fact};
-use super::standing::Standing;
-use super::{Ctx, Node, Swim, Timer, standing};
-use crate::kit::deck::Deck;
+use super::member_state::MemberState;
+use super::message::{Body, MemberUpdate};
+use super::{Ctx, Node, Swim, Timer, member_state};
+use crate::kit::permutation::Permutation;
 use crate::protocol::NodeId;
 
 /// The probe in progress.
@@ -46,12 +46,12 @@ impl Swim {
     fn begin_probe(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(target) = self.next_target(node, ctx) else { return };
         ctx.mark("probe").about(target);
-        let held = standing(ctx, target);
+        let held = member_state(ctx, target);
         let (sequence, incarnation) = (next_sequence(node), held.incarnation());
         node.probe = Some(Probe { target, sequence, incarnation, nacks_due: 0, nacks: 0, tcp: false });
         if self.config.buddy && held.is_suspect() {
             // Send the suspicion along with the ping, so that a live target can refute it immediately.
-            let accusation = Fact::suspect(target, incarnation, ctx.me, &self.config.format);
+            let accusation = MemberUpdate::suspect(target, incarnation, ctx.me, &self.config.format);
             self.send_with(ctx, target, Body::Ping { sequence }, accusation);
         } else {
             self.send(node, ctx, target, Body::Ping { sequence });
@@ -64,23 +64,23 @@ impl Swim {
     /// pass, erases the long dead and reshuffles.
     fn next_target(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Option<NodeId> {
         let fits = |ctx: &Ctx<'_>, target: NodeId| {
-            let held = standing(ctx, target);
-            target != ctx.me && held != Standing::UNKNOWN && !held.is_gone()
+            let held = member_state(ctx, target);
+            target != ctx.me && held != MemberState::UNKNOWN && !held.is_gone()
         };
         if self.config.random_targets {
             return self.choose(node, ctx, 1, fits).first().copied();
         }
         for _ in 0..=self.config.nodes {
-            match node.order.draw_growing(self.config.founders, self.config.nodes) {
-                Some(card) => {
-                    let target = NodeId::at(card as usize);
+            match node.order.draw_growing(self.config.initial_nodes, self.config.nodes) {
+                Some(index) => {
+                    let target = NodeId::at(index as usize);
                     if fits(ctx, target) {
                         return Some(target);
                     }
                 }
                 None => {
                     self.erase_the_dead(node, ctx);
-                    node.order = Deck::new(ctx.dice.bits());
+                    node.order = Permutation::new(ctx.dice.bits());
                 }
             }
         }
@@ -94,7 +94,7 @@ impl Swim {
             return;
         };
         ctx.mark("probe timeout");
-        let fits = |ctx: &Ctx<'_>, helper| helper != ctx.me && helper != target && standing(ctx, helper).is_alive();
+        let fits = |ctx: &Ctx<'_>, helper| helper != ctx.me && helper != target && member_state(ctx, helper).is_alive();
         let helpers = self.choose(node, ctx, self.config.indirect_checks, fits);
         let nack = self.config.nacks;
         for helper in &helpers {
@@ -157,7 +157,7 @@ impl Swim {
     }
 
     fn accuse(&self, node: &mut Node, ctx: &mut Ctx<'_>, probe: &Probe) {
-        let verdict = if self.config.suspicion { Fact::suspect } else { Fact::dead };
+        let verdict = if self.config.suspicion { MemberUpdate::suspect } else { MemberUpdate::dead };
         self.learn(node, ctx, verdict(probe.target, probe.incarnation, ctx.me, &self.config.format));
     }
 
@@ -204,6 +204,6 @@ fn next_sequence(node: &mut Node) -> u32 {
 }
 
 fn take_relay(node: &mut Node, sequence: u32) -> Option<Relay> {
-    let place = node.relays.iter().position(|relay| relay.sequence == sequence)?;
-    Some(node.relays.swap_remove(place))
+    let index = node.relays.iter().position(|relay| relay.sequence == sequence)?;
+    Some(node.relays.swap_remove(index))
 }

@@ -1,16 +1,16 @@
 //! Push-pull, in which two members exchange their full state over TCP (memberlist's `state.go: pushPull, mergeState`).
 //! It also lets a node learn that it was declared dead while unreachable.
 
-use super::message::{Body, Fact};
-use super::standing::{Standing, State};
-use super::{Ctx, Node, Swim, Timer, standing};
+use super::member_state::{MemberState, State};
+use super::message::{Body, MemberUpdate};
+use super::{Ctx, Node, Swim, Timer, member_state};
 use crate::protocol::{NodeId, Update};
 
 impl Swim {
     pub(super) fn push_pull_tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(self.config.push_pull_every(node.members), Timer::PushPull);
         if self.config.push_pull {
-            let is_peer = |ctx: &Ctx<'_>, peer| peer != ctx.me && standing(ctx, peer).is_alive();
+            let is_peer = |ctx: &Ctx<'_>, peer| peer != ctx.me && member_state(ctx, peer).is_alive();
             if let Some(peer) = self.choose(node, ctx, 1, is_peer).first() {
                 ctx.mark("push-pull");
                 self.send_state(node, ctx, *peer, Body::Sync);
@@ -22,14 +22,14 @@ impl Swim {
         self.send_state(node, ctx, to, Body::SyncReply);
     }
 
-    pub(super) fn send_state(&self, node: &Node, ctx: &mut Ctx<'_>, to: NodeId, body: fn(Box<[Standing]>) -> Body) {
-        let told: Vec<Update> = node.heard.rows().iter().map(|row| row.update).collect();
+    pub(super) fn send_state(&self, node: &Node, ctx: &mut Ctx<'_>, to: NodeId, body: fn(Box<[MemberState]>) -> Body) {
+        let entry: Vec<Update> = node.heard.rows().iter().map(|row| row.update).collect();
         let body = body(ctx.commons.all(ctx.me));
-        self.send_stream(ctx, to, body, &told);
+        self.send_stream(ctx, to, body, &entry);
     }
 
     /// Merges a peer's member list. A member that the peer lists as dead is only suspected here, so that it can refute.
-    pub(super) fn merge(&self, node: &mut Node, ctx: &mut Ctx<'_>, theirs: &[Standing]) {
+    pub(super) fn merge(&self, node: &mut Node, ctx: &mut Ctx<'_>, theirs: &[MemberState]) {
         let held = ctx.commons.all(ctx.me);
         let pairs = theirs.iter().zip(&held).enumerate();
         for (subject, (theirs, _)) in
@@ -37,13 +37,13 @@ impl Swim {
         {
             let subject = NodeId::at(subject);
             let incarnation = theirs.incarnation();
-            let fact = match theirs.state() {
+            let update = match theirs.state() {
                 None => continue,
-                Some(State::Alive) => Fact::alive(subject, incarnation, &self.config.format),
-                Some(State::Left) => Fact::dead(subject, incarnation, subject, &self.config.format),
-                Some(_) => Fact::suspect(subject, incarnation, ctx.me, &self.config.format),
+                Some(State::Alive) => MemberUpdate::alive(subject, incarnation, &self.config.format),
+                Some(State::Left) => MemberUpdate::dead(subject, incarnation, subject, &self.config.format),
+                Some(_) => MemberUpdate::suspect(subject, incarnation, ctx.me, &self.config.format),
             };
-            self.learn(node, ctx, fact);
+            self.learn(node, ctx, update);
         }
         ctx.commons.gather(ctx.me);
     }

@@ -31,6 +31,6 @@ fn wrap<P: Protocol>(
         Effect::Note(note) => Effect::Note(note),
         Effect::Quit => Effect::Quit,
         Effect::Fault(why) => Effect::Fault(why),
-        Effect::Say(answer) => Effect::Say(answer),
+        Effect::Reply(answer) => Effect::Reply(answer),
     }));
 }

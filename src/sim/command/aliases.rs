@@ -16,10 +16,10 @@ pub(crate) fn target(name: &str) -> Option<&'static str> {
 /// Replaces each alias with its command, unless the protocol has a command of that name.
 pub(crate) fn resolve(commands: &mut [Timed], deeds: &[Deed<'_>]) {
     for timed in commands {
-        if let Command::Own(own) = &timed.command
-            && let Some(name) = target(&own.deed)
-            && deeds.iter().all(|deed| deed.name != own.deed)
-            && let Ok(resolved) = Timed::new(timed.at, &timed.text().replacen(&own.deed, name, 1))
+        if let Command::Custom(custom) = &timed.command
+            && let Some(name) = target(&custom.deed)
+            && deeds.iter().all(|deed| deed.name != custom.deed)
+            && let Ok(resolved) = Timed::new(timed.at, &timed.text().replacen(&custom.deed, name, 1))
         {
             *timed = resolved;
         }

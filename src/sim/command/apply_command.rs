@@ -2,7 +2,7 @@
 
 use super::control::Control;
 use super::growth::{self, is_add_node};
-use super::{Command, LONGEST_ROLL, Links, Own, Rolling, Selection, unknown, usage};
+use super::{Command, Custom, Links, MAX_ROLLING_DELAY, Rolling, Selection, unknown, usage};
 use crate::dice::{Dice, Purpose};
 use crate::knob::Problem;
 use crate::observe::Observer;
@@ -25,7 +25,7 @@ impl dyn Control + '_ {
                 let how = if *empty { Start::Wiped } else { Start::Recovered };
                 self.select(selection, &|up| !up).into_iter().for_each(|node| self.start(node, how));
             }
-            Command::Own(own) => self.apply_own_command(own),
+            Command::Custom(own) => self.apply_own_command(own),
             Command::AddNode(contact) => self.add_node(*contact),
             Command::Drop(target) => self.drop_in_flight(target),
             Command::Rolling(rolling) => self.roll(rolling),
@@ -56,22 +56,22 @@ impl dyn Control + '_ {
     }
 
     /// Applies a protocol-specific command that has passed [`check`].
-    fn apply_own_command(&mut self, own: &Own) {
-        let Some(needs) = self.deeds().iter().find(|deed| deed.name == own.deed).map(|deed| deed.needs) else {
+    fn apply_own_command(&mut self, custom: &Custom) {
+        let Some(needs) = self.deeds().iter().find(|deed| deed.name == custom.deed).map(|deed| deed.needs) else {
             return;
         };
-        let others = match &own.others {
+        let others = match &custom.others {
             Some((_, others)) => self.select(others, &|_| true),
             None => self.select(&Selection::All, &|up| up),
         };
         let order = |run: &mut Self, node: NodeId, other: Option<NodeId>| {
-            let request = Request { deed: &own.deed, other: other.unwrap_or_default(), words: &own.words };
+            let request = Request { deed: &custom.deed, other: other.unwrap_or_default(), words: &custom.words };
             run.order(node, Order::Do(request));
         };
-        for node in self.select(&own.nodes, &|up| up || needs != Needs::Running) {
+        for node in self.select(&custom.nodes, &|up| up || needs != Needs::Running) {
             // Handle a command that names the same node as both target and executor, as in `force-leave 3 at 3`. The
             // node still gets the command, so that the protocol can reply.
-            let is_itself = own.others.is_some() && others == [node];
+            let is_itself = custom.others.is_some() && others == [node];
             let mut others = others.iter().copied().filter(|other| is_itself && needs == Needs::Down || *other != node);
             match needs {
                 Needs::Running => order(self, node, others.next()),
@@ -81,7 +81,7 @@ impl dyn Control + '_ {
                     None => {}
                 },
                 Needs::Down => {
-                    let limit = if own.others.is_some() { usize::MAX } else { 1 };
+                    let limit = if custom.others.is_some() { usize::MAX } else { 1 };
                     let running: Vec<_> = others.filter(|other| self.is_up(*other)).take(limit).collect();
                     running.into_iter().for_each(|other| order(self, other, Some(node)));
                 }
@@ -134,7 +134,7 @@ impl dyn Control + '_ {
     /// Returns the nodes in `selection` for which `fits(is_up)` is true.
     pub(super) fn select(&self, selection: &Selection, fits: &dyn Fn(bool) -> bool) -> Vec<NodeId> {
         let settings = self.settings();
-        let mut dice = Dice::new(u64::from(settings.seed), Purpose::Command, self.acted() as u64);
+        let mut dice = Dice::new(u64::from(settings.seed), Purpose::Command, self.executed() as u64);
         let zone = |node| network::zone(node, settings.int("zones"), settings.nodes);
         selection.nodes(settings.nodes, &zone, &|node| fits(self.is_up(node)), &mut dice)
     }
@@ -177,10 +177,10 @@ struct Vocabulary<'a> {
 
 fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Command) -> Result<(), Problem> {
     // For `add-node 7`, report the correct usage rather than that node 7 does not exist.
-    if let Command::Own(own) = command
-        && own.deed == "add-node"
+    if let Command::Custom(custom) = command
+        && custom.deed == "add-node"
     {
-        check_own(protocol, own)?;
+        check_own(protocol, custom)?;
     }
     let zones = settings.int("zones");
     command.selections().into_iter().try_for_each(|selection| selection.check(settings.nodes, zones))?;
@@ -192,9 +192,9 @@ fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Comma
                     format!("{} can only be set before a run starts. Start a new run to change it.", knob.label);
                 return Err(Problem::new(name, message));
             }
-            let mut turned = settings.clone();
-            turned.set(name, value)?;
-            check_clock(&turned)
+            let mut reconfigured = settings.clone();
+            reconfigured.set(name, value)?;
+            check_clock(&reconfigured)
         }
         Command::Inject(_, Some(_)) => (protocol.check)(Order::Tell(Update::default())),
         Command::AddNode(_) => growth::check_support(protocol.can_add_nodes, settings),
@@ -202,14 +202,14 @@ fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Comma
         Command::Cut(links) if !links.is_one_way => links.check(),
         Command::Restore(links) => links.check(),
         Command::Drop(target) => target.check(protocol.messages),
-        Command::Own(own) => check_own(protocol, own),
+        Command::Custom(custom) => check_own(protocol, custom),
         Command::Delay(..) | Command::Slow(..) if Clock::new(settings).period().is_some() => {
             Err(round_clock_error("command"))
         }
         Command::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
         Command::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
-        Command::Rolling(Rolling { gap, down, .. }) if *gap.max(down) > LONGEST_ROLL => {
-            let message = format!("Rolling restart delays must be at most {LONGEST_ROLL}, not {}.", gap.max(down));
+        Command::Rolling(Rolling { gap, down, .. }) if *gap.max(down) > MAX_ROLLING_DELAY => {
+            let message = format!("Rolling restart delays must be at most {MAX_ROLLING_DELAY}, not {}.", gap.max(down));
             Err(Problem::new("command", message))
         }
         _ => Ok(()),
@@ -239,29 +239,29 @@ fn round_clock_error(field: &str) -> Problem {
 }
 
 /// Returns an error if the protocol has no such command, or if the arguments do not match its usage.
-fn check_own(protocol: &Vocabulary<'_>, own: &Own) -> Result<(), Problem> {
+fn check_own(protocol: &Vocabulary<'_>, custom: &Custom) -> Result<(), Problem> {
     let deeds = protocol.deeds;
-    let Some(deed) = deeds.iter().find(|deed| deed.name == own.deed) else {
-        if super::aliases::target(&own.deed).is_some() {
-            let usage = format!("Invalid arguments for “{0}”. Usage: “{0} NODES”.", own.deed);
-            return if own.others.is_none() && own.words.is_empty() {
+    let Some(deed) = deeds.iter().find(|deed| deed.name == custom.deed) else {
+        if super::aliases::target(&custom.deed).is_some() {
+            let usage = format!("Invalid arguments for “{0}”. Usage: “{0} NODES”.", custom.deed);
+            return if custom.others.is_none() && custom.words.is_empty() {
                 Ok(())
             } else {
                 Err(Problem::new("command", usage))
             };
         }
-        if let Some(usage) = usage(&own.deed) {
-            let name = &own.deed;
+        if let Some(usage) = usage(&custom.deed) {
+            let name = &custom.deed;
             return Err(Problem::new("command", format!("Invalid arguments for “{name}”. Usage: “{usage}”.")));
         }
-        return Err(unknown(&own.deed, &deeds.iter().map(|deed| deed.name).collect::<Vec<_>>()));
+        return Err(unknown(&custom.deed, &deeds.iter().map(|deed| deed.name).collect::<Vec<_>>()));
     };
-    let has_preposition = own.others.as_ref().is_none_or(|(preposition, _)| deed.usage.contains(preposition));
-    if !has_preposition || !deed.takes(&own.words) {
+    let has_preposition = custom.others.as_ref().is_none_or(|(preposition, _)| deed.usage.contains(preposition));
+    if !has_preposition || !deed.takes(&custom.words) {
         return Err(Problem::new(
             "command",
             format!("Invalid arguments for “{}”. Usage: “{}”.", deed.name, deed.usage),
         ));
     }
-    (protocol.check)(Order::Do(Request { deed: &own.deed, other: NodeId::NOBODY, words: &own.words }))
+    (protocol.check)(Order::Do(Request { deed: &custom.deed, other: NodeId::NOBODY, words: &custom.words }))
 }

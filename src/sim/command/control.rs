@@ -6,13 +6,13 @@
 use super::Command;
 use super::dropping::Target;
 use crate::observe::event::Process;
-use crate::observe::{Observer, Occasion};
+use crate::observe::{NodeEvent, Observer};
 use crate::protocol::{Deed, Knowledge, NodeId, Order, Protocol, Start};
 use crate::settings::Settings;
 use crate::sim::machine::{self, Machines, Waiting};
 use crate::sim::network::Network;
 use crate::sim::paused::Instruction;
-use crate::sim::{Cause, Piece, RareEvent, Simulation};
+use crate::sim::{Cause, DeferredPart, RareEvent, Simulation};
 use crate::time::Instant;
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use std::rc::Rc;
 pub(in crate::sim) trait Control {
     fn now(&self) -> Instant;
     fn settings(&self) -> &Settings;
-    fn acted(&self) -> usize;
+    fn executed(&self) -> usize;
     fn is_up(&self, node: NodeId) -> bool;
     fn deeds(&self) -> &'static [Deed<'static>];
     fn network(&mut self) -> &mut Network;
@@ -50,7 +50,7 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         &self.settings
     }
 
-    fn acted(&self) -> usize {
+    fn executed(&self) -> usize {
         self.next_command
     }
 
@@ -75,7 +75,7 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
     }
 
     fn kill(&mut self, node: NodeId) {
-        self.stop(node, Occasion::Killed);
+        self.stop(node, NodeEvent::Killed);
     }
 
     fn schedule_restart(&mut self, node: NodeId, stop_at: Instant, start_at: Instant, how: Start) {
@@ -132,8 +132,8 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
 
     fn set(&mut self, knob: &str, value: &str) {
         let mut settings = self.settings.clone();
-        let turned = settings.set(knob, value).and_then(|()| self.protocol.turned(&settings));
-        let Ok(protocol) = turned else { return };
+        let reconfigured = settings.set(knob, value).and_then(|()| self.protocol.reconfigured(&settings));
+        let Ok(protocol) = reconfigured else { return };
         let before = std::mem::replace(&mut self.protocol, protocol);
         self.settings = settings;
         self.mechanisms.take();
@@ -155,41 +155,41 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns the model of the nodes' machines, creating it on first use. Until then, nodes have no pauses, processing
     /// time, bandwidth limit or clock skew.
     #[inline(never)]
-    fn machines(&mut self) -> &mut Machines<P::Timer, Piece<P>> {
+    fn machines(&mut self) -> &mut Machines<P::Timer, DeferredPart<P>> {
         let fresh = || Box::new(Machines::new(self.settings.nodes, &self.settings));
         self.machines.get_or_insert_with(fresh)
     }
 
     /// Stops a node's process, by a crash or a graceful leave. Does nothing if the node is already down.
     #[inline(never)]
-    pub(in crate::sim) fn stop(&mut self, node: NodeId, occasion: Occasion) {
+    pub(in crate::sim) fn stop(&mut self, node: NodeId, node_event: NodeEvent) {
         let meta = &mut self.nodes[node.index()].meta;
         if !meta.up {
             return;
         }
         meta.up = false;
-        meta.life = meta.life.wrapping_add(1);
+        meta.process_epoch = meta.process_epoch.wrapping_add(1);
         self.update_tally(node, false);
-        self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
+        self.trace(|tracer, now| tracer.process(now, node, Process::of(&node_event)));
         let waiting = self.machines.as_mut().map(|machines| machines.crash(node)).unwrap_or_default();
         for waiting in waiting {
-            if let Waiting::Letter(place) = waiting {
-                self.deliver(place);
+            if let Waiting::Message(index) = waiting {
+                self.deliver(index);
             }
         }
         self.end_connections(node);
         self.copy_outcomes(node);
         self.protocol.crashed(node, &mut self.nodes[node.index()].state, &mut self.commons);
-        match &occasion {
-            Occasion::Left => {}
-            Occasion::Failed(why) => {
+        match &node_event {
+            NodeEvent::Left => {}
+            NodeEvent::Failed(why) => {
                 self.faults.insert(node, why.clone());
                 self.tally.crashed(node, self.now);
             }
             _ => self.tally.crashed(node, self.now),
         }
         self.recount_crashes(node);
-        self.observer.befell(self.now, node, occasion);
+        self.observer.on_node_event(self.now, node, node_event);
         self.discard_held(node);
         if let Some(monitoring) = &mut self.monitoring {
             monitoring.has_node_stopped = true;
@@ -204,18 +204,18 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         self.nodes[node.index()].meta.up = true;
         self.faults.remove(&node);
-        let occasion = match how {
-            Start::Wiped => Occasion::Wiped,
-            Start::Joining(seed) => Occasion::Joined(seed),
-            Start::First | Start::Recovered => Occasion::Restarted,
+        let node_event = match how {
+            Start::Wiped => NodeEvent::Wiped,
+            Start::Joining(seed) => NodeEvent::Joined(seed),
+            Start::First | Start::Recovered => NodeEvent::Restarted,
         };
         if how == Start::Wiped {
             self.nodes[node.index()].state = self.protocol.wiped(node);
         }
         self.update_tally(node, true);
         self.tally.returned(node);
-        self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
-        self.observer.befell(self.now, node, occasion);
+        self.trace(|tracer, now| tracer.process(now, node, Process::of(&node_event)));
+        self.observer.on_node_event(self.now, node, node_event);
         self.run_handler(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, how));
         self.recount_crashes(node);
     }

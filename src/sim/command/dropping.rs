@@ -16,7 +16,7 @@ use crate::knob::{Problem, parse_duration};
 use crate::observe::Observer;
 use crate::observe::event::Delivery;
 use crate::protocol::{MessageKind, NodeId, Protocol};
-use crate::sim::{Gate, QueuedEvent, Simulation};
+use crate::sim::{DeliveryCondition, QueuedEvent, Simulation};
 use crate::time::Instant;
 
 const SENT_BY_COMMAND: &str = "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
@@ -140,7 +140,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             let QueuedEvent::Arrival(slot) = *queued else { return };
             let in_flight = &self.messages[slot as usize];
             let is_named = |name| kinds[usize::from(self.protocol.wire(&in_flight.message).kind)].name == name;
-            if (in_flight.from, in_flight.to, in_flight.gate == Gate::Dropped) == (target.from, target.to, false)
+            if (in_flight.from, in_flight.to, in_flight.condition == DeliveryCondition::Dropped)
+                == (target.from, target.to, false)
                 && target.due.is_none_or(|wanted| wanted == due)
                 && target.name.as_deref().is_none_or(is_named)
                 && first.is_none_or(|(earliest, _)| due < earliest)
@@ -162,7 +163,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         let Some((due, slot)) = self.find_in_flight(target) else { return };
         let in_flight = &mut self.messages[slot as usize];
-        in_flight.gate = Gate::Dropped;
+        in_flight.condition = DeliveryCondition::Dropped;
         self.observer.dropped(in_flight.flight, self.now);
         if !self.resend_dropped(slot, due) {
             self.trace(|tracer, now| tracer.failed(now, slot, Delivery::Dropped));

@@ -49,7 +49,9 @@ fn resized<P: Protocol>(protocol: &P, grown: &Settings) -> Result<P, Problem> {
     if grown.nodes > MAX_NODES {
         return Err(refusal(&format!("the simulator supports up to {MAX_NODES} nodes")));
     }
-    protocol.turned(grown).map_err(|problem| Problem::new("command", format!("Cannot add a node. {}", problem.message)))
+    protocol
+        .reconfigured(grown)
+        .map_err(|problem| Problem::new("command", format!("Cannot add a node. {}", problem.message)))
 }
 
 /// Validates all commands of a run, each against the cluster size at the time it runs. They need not be sorted.
@@ -85,7 +87,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns the node through which an added node joined.
     pub(crate) fn contact_of(&self, node: NodeId) -> Option<NodeId> {
-        self.contacts.get(node.number().checked_sub(self.settings.founders() + 1)? as usize).copied()
+        self.contacts.get(node.number().checked_sub(self.settings.initial_nodes() + 1)? as usize).copied()
     }
 
     /// Returns an error if `command` is an `add-node` that cannot run now. Accepts all other commands.

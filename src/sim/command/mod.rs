@@ -58,7 +58,7 @@ pub enum Command {
     /// Restarts the nodes that are down. If the flag is `true`, they lose the data on their disks.
     Restart(Selection, bool),
     /// A protocol-specific command.
-    Own(Own),
+    Custom(Custom),
     /// Changes a setting, given its name and its new value.
     Set(String, String),
     /// Blocks all traffic between the groups.
@@ -98,13 +98,11 @@ pub enum Command {
 }
 
 /// The maximum for both [`Rolling::gap`] and [`Rolling::down`].
-#[doc(alias = "MAX_ROLLING_DELAY")]
-pub const LONGEST_ROLL: Duration = Duration::from_secs(86_400);
+pub const MAX_ROLLING_DELAY: Duration = Duration::from_secs(86_400);
 
 /// A protocol-specific command, split into its parts.
-#[doc(alias = "protocol-specific command")]
 #[derive(Clone, Debug, PartialEq)]
-pub struct Own {
+pub struct Custom {
     /// The command's name, such as `join`.
     pub deed: String,
     /// The nodes listed directly after the name.
@@ -328,9 +326,9 @@ impl Command {
             _ if matches!(rest, "on" | "off") => Some(Self::Set(name.into(), rest.into())),
             "slow" | "clock" | "drift" => Self::read_amount(name, rest),
             // A protocol may have commands of its own with these two names.
-            "drop" | "add-node" => Own::parse(name, rest).map(Self::Own),
+            "drop" | "add-node" => Custom::parse(name, rest).map(Self::Custom),
             _ if usage(name).is_some() => None,
-            _ => Own::parse(name, rest).map(Self::Own),
+            _ => Custom::parse(name, rest).map(Self::Custom),
         }
     }
 
@@ -376,12 +374,12 @@ impl Command {
             | Self::Drift(nodes, _)
             | Self::Corrupt(nodes)
             | Self::Rolling(Rolling { nodes, .. })
-            | Self::Own(Own { nodes, others: None, .. }) => vec![nodes.clone()],
+            | Self::Custom(Custom { nodes, others: None, .. }) => vec![nodes.clone()],
             Self::Cut(Links { from, to, .. })
             | Self::Restore(Links { from, to, .. })
             | Self::BlockUdp(Links { from, to, .. })
             | Self::Delay(from, to, _)
-            | Self::Own(Own { nodes: from, others: Some((_, to)), .. }) => vec![from.clone(), to.clone()],
+            | Self::Custom(Custom { nodes: from, others: Some((_, to)), .. }) => vec![from.clone(), to.clone()],
             Self::Partition(groups) => groups.clone(),
             Self::Drop(target) => vec![target.from.into(), target.to.into()],
             Self::AddNode(Some(contact)) => vec![(*contact).into()],
@@ -391,11 +389,11 @@ impl Command {
 
     /// Returns whether the protocol defines what this command does, and may reply to it.
     pub(crate) fn is_defined_by_protocol(&self) -> bool {
-        matches!(self, Self::Own(_) | Self::AddNode(_))
+        matches!(self, Self::Custom(_) | Self::AddNode(_))
     }
 }
 
-impl Own {
+impl Custom {
     fn parse(name: &str, rest: &str) -> Option<Self> {
         let (nodes, rest) = negative::split(name, rest).or_else(|| first_selection(rest))?;
         let prepositions = ["at", "via"].into_iter();
@@ -414,7 +412,7 @@ impl Own {
 
 /// Splits `text` into its longest prefix that is a valid selection of nodes, and the rest.
 fn first_selection(text: &str) -> Option<(Selection, &str)> {
-    let ends = text.match_indices(char::is_whitespace).map(|(place, _)| place).chain([text.len()]);
+    let ends = text.match_indices(char::is_whitespace).map(|(index, _)| index).chain([text.len()]);
     let mut found = ends.filter_map(|end| Some((Selection::parse(text[..end].trim())?, text[end..].trim())));
     found.next_back()
 }

@@ -54,7 +54,8 @@ pub enum CommandView {
     /// The nodes restart in batches.
     Rolling { nodes: SelectionView },
     /// A protocol-specific command. `words` are the arguments after the nodes and any `at` or `via` clause.
-    Own { name: String, nodes: SelectionView, words: Vec<String> },
+    #[serde(rename = "own")]
+    Custom { name: String, nodes: SelectionView, words: Vec<String> },
 }
 
 /// The nodes that a command names.
@@ -108,9 +109,11 @@ impl From<&Command> for CommandView {
             Command::Drift(nodes, _) => Self::Drift { nodes: nodes.into() },
             Command::Corrupt(nodes) => Self::Corrupt { nodes: nodes.into() },
             Command::Rolling(rolling) => Self::Rolling { nodes: SelectionView::from(&rolling.nodes) },
-            Command::Own(own) => {
-                Self::Own { name: own.deed.clone(), nodes: SelectionView::from(&own.nodes), words: own.words.clone() }
-            }
+            Command::Custom(custom) => Self::Custom {
+                name: custom.deed.clone(),
+                nodes: SelectionView::from(&custom.nodes),
+                words: custom.words.clone(),
+            },
         }
     }
 }

@@ -42,12 +42,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     fn audit_census(&self) -> Result<(), String> {
         let Some(census) = self.census() else { return Ok(()) };
-        for (subject, opinion) in census.opinions().iter().enumerate() {
+        for (subject, status_counts) in census.by_member().iter().enumerate() {
             for belief in [Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left] {
                 let holds = |observer: &NodeId| self.belief(*observer, NodeId::at(subject)) == belief;
                 let observers = self.ids().filter(holds).count();
                 let what = format!("nodes that believe {belief:?} of node {}", subject + 1);
-                same(&what, u64::from(opinion.of(belief)), observers as u64)?;
+                same(&what, u64::from(status_counts.of(belief)), observers as u64)?;
             }
         }
         Ok(())

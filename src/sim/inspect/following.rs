@@ -16,8 +16,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// one, the simulator skips the delivery of redundant messages.
     pub(crate) fn start_following(&mut self, node: NodeId) {
         self.start_trace(Filter { topic: Topic::Everything, nodes: vec![node], capacity: 1 });
-        let life = if self.has_node(node) { self.life(node) } else { 0 };
-        let follower = Follower::new(node, life, self.protocol.reporter().listings());
+        let process_epoch = if self.has_node(node) { self.process_epoch(node) } else { 0 };
+        let follower = Follower::new(node, process_epoch, self.protocol.reporter().listings());
         self.trace(|tracer, _| tracer.follower = Some(follower));
     }
 
@@ -37,23 +37,23 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 Effect::Again(to) => {
                     call.sent.extend(call.sent.last().map(|last| Envelope { peer: *to, ..last.clone() }))
                 }
-                Effect::Timer(_, timer) => call.timers.push(self.protocol.alarm(*timer).says.into_owned()),
-                Effect::Note(_) | Effect::Say(_) | Effect::Tick(..) | Effect::Quit | Effect::Fault(_) => {}
+                Effect::Timer(_, timer) => call.timers.push(self.protocol.alarm(*timer).label.into_owned()),
+                Effect::Note(_) | Effect::Reply(_) | Effect::Tick(..) | Effect::Quit | Effect::Fault(_) => {}
             }
         }
-        follower.called(self.now, self.life(node), &call, &self.settings, &|update| self.bare_name(update));
+        follower.called(self.now, self.process_epoch(node), &call, &self.settings, &|update| self.bare_name(update));
         tracer.follower = Some(follower);
     }
 
-    /// Tells the Code view's [`Follower`] that `node` is about to handle `piece`, a deferred part of a message. The
+    /// Tells the Code view's [`Follower`] that `node` is about to handle `part`, a deferred part of a message. The
     /// tracer cannot look such a part up among the messages in flight.
     #[cold]
     #[inline(never)]
-    pub(in crate::sim) fn follow_piece(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {
+    pub(in crate::sim) fn follow_deferred_part(&mut self, node: NodeId, from: NodeId, part: &P::Message) {
         if !O::TRACEABLE {
             return;
         }
-        let input = Input::Message(self.envelope(from, piece));
+        let input = Input::Message(self.envelope(from, part));
         if let Some(follower) = self.tracer.as_mut().and_then(|tracer| tracer.follower_of(node)) {
             follower.next_input = Some(input);
         }
@@ -83,7 +83,7 @@ fn latest_carried(pending: &[Update], earlier: &[Update], carries: &dyn Fn(Updat
     let recent = earlier.iter().rev().take(RECENT_UPDATES);
     let latest = *pending.first().into_iter().chain(recent).find(|update| carries(**update))?;
     // A corrupted version compares higher than every real write, so search the corrupted versions separately.
-    let flipped = |version: u32| Update { version: version | Update::POISON, ..latest };
+    let flipped = |version: u32| Update { version: version | Update::CORRUPT_BIT, ..latest };
     if carries(flipped(u32::MAX)) {
         return Some(latest);
     }

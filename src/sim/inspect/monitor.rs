@@ -66,7 +66,7 @@ pub(in crate::sim) enum Received {
     /// A whole message, identified by its index among the messages in flight.
     InFlight(u32),
     /// A part of a message, which a busy node had deferred.
-    Piece(Envelope),
+    DeferredPart(Envelope),
 }
 
 /// A node's reply to a command.
@@ -169,7 +169,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         #[cfg(feature = "cli")]
         if let Some(log) = &mut monitoring.reply_log {
             for (node, CommandReply { text, .. }) in &monitoring.replies {
-                log.push(LoggedReply { at: self.now, node: *node, text: text.clone(), commands_before: self.acted() });
+                log.push(LoggedReply {
+                    at: self.now,
+                    node: *node,
+                    text: text.clone(),
+                    commands_before: self.executed(),
+                });
             }
         }
         let command = std::mem::take(&mut monitoring.command);
@@ -178,8 +183,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let run = &*self;
         let input = || match input {
             Input::Message(Received::InFlight(slot)) => Input::Message(run.envelope_of(slot)),
-            Input::Message(Received::Piece(envelope)) => Input::Message(envelope),
-            Input::Timer(timer) => Input::Timer(run.protocol.alarm(timer).says),
+            Input::Message(Received::DeferredPart(envelope)) => Input::Message(envelope),
+            Input::Timer(timer) => Input::Timer(run.protocol.alarm(timer).label),
             Input::Disconnect(peer) => Input::Disconnect(peer),
             Input::Command(command) => Input::Command(command),
         };

@@ -21,8 +21,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub(crate) fn start_trace(&mut self, filter: Filter) {
         let mut tracer = Tracer::new(filter, self.settings.nodes, self);
         self.queue.each(&mut |due, queued| {
-            if let QueuedEvent::Timer { node, life, timer } = *queued
-                && life == self.life(node)
+            if let QueuedEvent::Timer { node, process_epoch, timer } = *queued
+                && process_epoch == self.process_epoch(node)
             {
                 tracer.timer_set(node, due, &self.protocol.alarm(timer));
             }
@@ -104,7 +104,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 }
 
 impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
-    fn verdict(&self, node: NodeId, subject: NodeId) -> Belief {
+    fn status(&self, node: NodeId, subject: NodeId) -> Belief {
         if self.has_node(node.max(subject)) { self.belief(node, subject) } else { Belief::Unknown }
     }
 

@@ -17,7 +17,7 @@ pub use world::Truth;
 pub(crate) use world::{Sent, World};
 
 use super::command::Timed;
-use super::{Gate, Host, InFlightMessage, QueuedEvent, Simulation, interval};
+use super::{DeliveryCondition, Host, InFlightMessage, QueuedEvent, Simulation, interval};
 use crate::belief::{Census, Countdown};
 use crate::fingerprint::Fingerprint;
 use crate::observe::shards::Shards;
@@ -99,9 +99,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns the process generation of `node`: the number of times that it has crashed or left.
-    #[doc(alias = "process generation")]
-    pub fn life(&self, node: NodeId) -> u16 {
-        self.nodes[node.index()].meta.life
+    pub fn process_epoch(&self, node: NodeId) -> u16 {
+        self.nodes[node.index()].meta.process_epoch
     }
 
     /// Returns the zone of `node`. Zones are numbered from 1.
@@ -120,7 +119,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns the number of commands that have run.
-    pub fn acted(&self) -> usize {
+    pub fn executed(&self) -> usize {
         self.next_command
     }
 
@@ -215,8 +214,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns whether a message is scheduled to arrive for which `counts(sender, receiver)` is true.
     pub(crate) fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
-        let is_wanted =
-            |in_flight: &InFlightMessage<_>| in_flight.gate != Gate::Dropped && counts(in_flight.from, in_flight.to);
+        let is_wanted = |in_flight: &InFlightMessage<_>| {
+            in_flight.condition != DeliveryCondition::Dropped && counts(in_flight.from, in_flight.to)
+        };
         let mut found = false;
         if self.messages.iter().any(|(_, in_flight)| is_wanted(in_flight)) {
             self.queue.each(&mut |_, queued| {
@@ -268,17 +268,21 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns the due time and description of each pending timer of `node`, in no particular order.
     pub fn timers(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)> {
-        let here = self.life(node);
+        let here = self.process_epoch(node);
         let mut timers = Vec::new();
         self.queue.each(&mut |at, queued| match queued {
-            QueuedEvent::Timer { node: whose, life, timer } if *whose == node && *life == here => {
+            QueuedEvent::Timer { node: whose, process_epoch, timer } if *whose == node && *process_epoch == here => {
                 timers.push((at, self.protocol.alarm(*timer)));
             }
             _ => {}
         });
         if let Some(period) = self.clock.period() {
-            for turn in
-                self.rounds.due.iter().chain(&self.rounds.turns).filter(|turn| turn.node == node && turn.life == here)
+            for turn in self
+                .rounds
+                .due
+                .iter()
+                .chain(&self.rounds.turns)
+                .filter(|turn| turn.node == node && turn.process_epoch == here)
             {
                 timers.push((Instant::ZERO + period * turn.round, self.protocol.alarm(turn.timer)));
             }
@@ -291,22 +295,26 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// The entry is `None` for a node that is down or has no periodic timer. This scans the whole event queue.
     pub fn next_turns(&self) -> Vec<Option<(Instant, Duration)>> {
         let mut next: Vec<Option<(Instant, Duration)>> = vec![None; self.nodes.len()];
-        let mut note = |at: Instant, node: NodeId, life: u16, timer: P::Timer| {
+        let mut note = |at: Instant, node: NodeId, process_epoch: u16, timer: P::Timer| {
             let meta = &self.nodes[node.index()].meta;
-            let Some(every) = self.protocol.alarm(timer).every.filter(|_| meta.up && meta.life == life) else { return };
+            let Some(every) =
+                self.protocol.alarm(timer).every.filter(|_| meta.up && meta.process_epoch == process_epoch)
+            else {
+                return;
+            };
             let first = &mut next[node.index()];
             if first.is_none_or(|(earliest, _)| at < earliest) {
                 *first = Some((at, every));
             }
         };
         self.queue.each(&mut |at, queued| {
-            if let QueuedEvent::Timer { node, life, timer } = queued {
-                note(at, *node, *life, *timer);
+            if let QueuedEvent::Timer { node, process_epoch, timer } = queued {
+                note(at, *node, *process_epoch, *timer);
             }
         });
         if let Some(period) = self.clock.period() {
-            for Turn { round, node, life, timer } in self.rounds.due.iter().chain(&self.rounds.turns) {
-                note(Instant::ZERO + period * *round, *node, *life, *timer);
+            for Turn { round, node, process_epoch, timer } in self.rounds.due.iter().chain(&self.rounds.turns) {
+                note(Instant::ZERO + period * *round, *node, *process_epoch, *timer);
             }
         }
         next
@@ -375,7 +383,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Like [`short_name`](Self::short_name), but returns `None` for a corrupted version without text, so that the
     /// caller shows the corrupted number instead.
     pub(super) fn intact_name(&self, update: Update) -> Option<String> {
-        if update.version & Update::POISON != 0 && self.word(update).is_none() { None } else { self.short_name(update) }
+        if update.version & Update::CORRUPT_BIT != 0 && self.word(update).is_none() {
+            None
+        } else {
+            self.short_name(update)
+        }
     }
 
     /// Returns an update's name for use in a sentence: its short name in quotes, or else its writer and version.
@@ -421,7 +433,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         hasher.add(self.now.micros());
         self.tally.fingerprint(&mut hasher);
         for Host { meta, state } in &self.nodes {
-            hasher.add(u64::from(meta.up) << 63 | u64::from(meta.life));
+            hasher.add(u64::from(meta.up) << 63 | u64::from(meta.process_epoch));
             hasher.add(meta.dice.state());
             self.protocol.fingerprint(state, &mut hasher);
         }

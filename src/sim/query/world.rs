@@ -72,7 +72,7 @@ pub(crate) trait World: Cluster {
     /// Returns all commands, both executed and pending.
     fn commands(&self) -> &[Timed];
     /// Returns how many of the commands have run.
-    fn acted(&self) -> usize;
+    fn executed(&self) -> usize;
     /// Returns the nodes in `selection`, using the same random draws as the latest command.
     fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId>;
     /// Returns the purpose of a protocol-specific command, such as a leave or a failover.
@@ -185,7 +185,7 @@ pub(crate) trait World: Cluster {
     /// Advances to `until`, stopping early after about `max_events`. Returns the number of events processed.
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     /// Runs the next event or command that is due by `until`. Returns `false` if there is none.
-    fn happen(&mut self, until: Instant) -> bool;
+    fn run_next(&mut self, until: Instant) -> bool;
     /// Returns why the run could end now under the condition `until`, ignoring any commands still to come.
     fn ending(&self, until: Until) -> Option<Ending>;
 
@@ -219,10 +219,10 @@ impl dyn World + '_ {
 
     /// Returns whether this copy of a run is an earlier state of `present`, on the same branch of its history.
     pub fn leads_to(&self, present: &dyn World) -> bool {
-        let (reached, acted) = (self.now(), self.acted());
+        let (reached, executed) = (self.now(), self.executed());
         reached <= present.now()
-            && present.commands().starts_with(&self.commands()[..acted])
-            && present.commands().get(acted).is_none_or(|next| next.at >= reached)
+            && present.commands().starts_with(&self.commands()[..executed])
+            && present.commands().get(executed).is_none_or(|next| next.at >= reached)
     }
 
     /// Returns an update's name, or its writer and version if nobody wrote it during the run.
@@ -266,7 +266,7 @@ impl dyn World + '_ {
 
     /// Returns the first node that had the watched update, which is the one that the page displays.
     pub fn origin(&self) -> Option<NodeId> {
-        let story = self.recorder().watched_story()?;
+        let story = self.recorder().watched_spread()?;
         self.nodes().min_by_key(|node| (story.heard[node.index()], story.parent[node.index()]))
     }
 }

@@ -12,16 +12,16 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         // stays in the CPU cache while nodes do not.
         let has_crashed = self.tally.detection.is_down(subject);
         if has_crashed && self.recount_beliefs(subject) {
-            self.tally.outage.believed(belief, self.now);
+            self.tally.outage.on_status_change(belief, self.now);
         } else {
-            self.tally.believed(subject, belief, !has_crashed && self.is_up(subject), self.now);
+            self.tally.on_status_change(subject, belief, !has_crashed && self.is_up(subject), self.now);
         }
     }
 
     /// Recounts how many nodes have detected each crash. Call this when `node` stops or starts, since only the views of
     /// running nodes count.
     pub(in crate::sim) fn recount_crashes(&mut self, node: NodeId) {
-        if self.protocol.opinion(&self.commons, node).is_none() {
+        if self.protocol.status_counts(&self.commons, node).is_none() {
             return;
         }
         for index in 0..self.tally.detection.crashes().len() {
@@ -36,9 +36,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// counts.
     #[inline]
     fn recount_beliefs(&mut self, crashed: NodeId) -> bool {
-        let Some(opinion) = self.protocol.opinion(&self.commons, crashed) else { return false };
-        let [suspect, dead, left] = [Belief::Suspect, Belief::Dead, Belief::Left].map(|belief| opinion.of(belief));
-        let mut unaware: u32 = Belief::MEMBER.iter().map(|belief| opinion.of(*belief)).sum();
+        let Some(status_counts) = self.protocol.status_counts(&self.commons, crashed) else { return false };
+        let [suspect, dead, left] =
+            [Belief::Suspect, Belief::Dead, Belief::Left].map(|belief| status_counts.of(belief));
+        let mut unaware: u32 = Belief::MEMBER.iter().map(|belief| status_counts.of(*belief)).sum();
         if let Some(monitors) = self.live_monitors(crashed) {
             self.tally.detection.set_watched(crashed, monitors > 0 || self.tally.up == 0);
             unaware = unaware.saturating_sub(self.tally.up.saturating_sub(monitors));
@@ -46,7 +47,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.tally.detection.recount(crashed, dead + left, unaware, self.tally.up, self.now);
         for (belief, count) in [(Belief::Suspect, suspect), (Belief::Dead, dead)] {
             if count > 0 {
-                self.tally.outage.believed(belief, self.now);
+                self.tally.outage.on_status_change(belief, self.now);
             }
         }
         true

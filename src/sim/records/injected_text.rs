@@ -37,7 +37,7 @@ impl InjectedText {
 
     /// Returns the text value of an update. A corrupted version has the same value as the original.
     pub fn get(&self, update: Update) -> Option<&str> {
-        let version = update.version & !Update::POISON;
+        let version = update.version & !Update::CORRUPT_BIT;
         let word = match update.subject {
             NodeId::NOBODY => self.shared.get(version.checked_sub(1)? as usize),
             subject => self.merged.get(&Update { subject, version }),

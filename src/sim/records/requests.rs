@@ -184,7 +184,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// write.
     fn unserved(&self, node: NodeId, command: usize) -> Option<ClientRequest> {
         let timed = &self.commands[command];
-        let Command::Own(own) = &timed.command else { return None };
-        self.protocol.reporter().clients()?.request(node, &own.deed, &own.words, timed.at)
+        let Command::Custom(custom) = &timed.command else { return None };
+        self.protocol.reporter().clients()?.request(node, &custom.deed, &custom.words, timed.at)
     }
 }

@@ -44,8 +44,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         for event in &events[..count] {
             targets[found] = match event {
                 QueuedEvent::Timer { node, .. } => (*node, None),
-                QueuedEvent::Arrival(place) => {
-                    let in_flight = &self.messages[*place as usize];
+                QueuedEvent::Arrival(slot) => {
+                    let in_flight = &self.messages[*slot as usize];
                     (in_flight.to, Some(in_flight.flight))
                 }
                 _ => continue,
@@ -60,7 +60,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             touched ^= meta(node.index()) ^ meta(node.index() + 1);
         }
         for (node, flight) in &targets[..found] {
-            touched ^= self.observer.look(*node, *flight);
+            touched ^= self.observer.prefetch(*node, *flight);
         }
         std::hint::black_box(touched);
         count

@@ -2,15 +2,15 @@
 //! deadline, as in a seek, a replay or a measurement.
 //!
 //! Most messages in an epidemic carry updates that their receivers already have. If the protocol declares that such a
-//! message [changes nothing](Protocol::merely_tells), its delivery time does not matter. It is then counted and
+//! message [changes nothing](Protocol::is_skippable), its delivery time does not matter. It is then counted and
 //! recorded when it is sent, and is never stored, queued or handled.
 //!
 //! Only messages that arrive before the next command and before the end of the `advance` call are skipped. At those
 //! times, and in the observer's samples, the run is the same as if every message had been delivered.
-//! `tests/engine/sprint.rs` checks this.
+//! `tests/engine/fast_path.rs` checks this.
 
 use crate::observe::{Flight, Observer};
-use crate::protocol::{Effectiveness, Knowledge, NodeId, Protocol};
+use crate::protocol::{DeliveryResult, Knowledge, NodeId, Protocol};
 use crate::sim::Simulation;
 use crate::time::Instant;
 
@@ -62,8 +62,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns the time before which `message` must arrive at an up-to-date node to be skipped. Time zero means never.
     #[inline(always)]
     pub(in crate::sim) fn skip_before(&self, message: &P::Message) -> Instant {
-        let until = self.redundant.until.filter(|_| self.protocol.merely_tells(message) && !self.tally.holds_unwritten);
-        until.map_or(Instant::ZERO, |until| until.min(self.observer.foresight()))
+        let until = self.redundant.until.filter(|_| self.protocol.is_skippable(message) && !self.tally.holds_unwritten);
+        until.map_or(Instant::ZERO, |until| until.min(self.observer.skip_deadline()))
     }
 
     /// Counts a skipped message as if it had been delivered and found redundant.
@@ -71,7 +71,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub(in crate::sim) fn count_skipped(&mut self, flight: Flight) {
         self.tally.events += 1;
         self.tally.delivered += 1;
-        self.tally.told(Effectiveness::REDUNDANT);
-        self.observer.sent_in_vain(flight);
+        self.tally.count_delivery(DeliveryResult::REDUNDANT);
+        self.observer.on_skipped_send(flight);
     }
 }

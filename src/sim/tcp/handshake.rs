@@ -60,10 +60,11 @@ impl Dial {
         }
         let mut failure = None;
         match self.packet.take_if(|(_, arrives)| *arrives <= now) {
-            Some((Packet::SynAck(life), _)) => return Ok(Progress::Open(life)),
+            Some((Packet::SynAck(process_epoch), _)) => return Ok(Progress::Open(process_epoch)),
             Some((Packet::Reset, _)) => return Err(Closed::Reset),
             Some((Packet::Syn, _)) => {
-                let answer = if path.receiver.is_up { Packet::SynAck(path.receiver.life) } else { Packet::Reset };
+                let answer =
+                    if path.receiver.is_up { Packet::SynAck(path.receiver.process_epoch) } else { Packet::Reset };
                 failure = self.send(answer, &path.reversed(), dice);
             }
             None => {}

@@ -9,15 +9,15 @@ use crate::time::{Duration, Instant};
 #[derive(Clone, Copy, Debug)]
 pub(in crate::sim) struct Process {
     /// The process generation: the number of times that the node has stopped.
-    pub life: u16,
+    pub process_epoch: u16,
     pub is_up: bool,
     pub is_paused: bool,
 }
 
 impl Process {
-    /// Returns whether the process with generation `life` is still running.
-    pub fn is(self, life: u16) -> bool {
-        self.is_up && self.life == life
+    /// Returns whether the process with generation `process_epoch` is still running.
+    pub fn is(self, process_epoch: u16) -> bool {
+        self.is_up && self.process_epoch == process_epoch
     }
 }
 

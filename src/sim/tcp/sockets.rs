@@ -80,13 +80,13 @@ impl Sockets {
         Self { present, ..Self::default() }
     }
 
-    /// Returns the socket for stream `id`, or `None` if the sender's process, of generation `life`, has never had one.
+    /// Returns the socket for stream `id`, or `None` if the sender's process, of generation `process_epoch`, has never had one.
     #[inline]
-    pub fn get(&self, id: StreamId, life: u16) -> Option<Socket> {
+    pub fn get(&self, id: StreamId, process_epoch: u16) -> Option<Socket> {
         if let Some(socket) = self.changed.get(id.from.index()).and_then(|row| row.get(key(id))) {
             return Some(socket);
         }
-        let is_original = life == 0 && id.from.number().max(id.to.number()) <= self.present;
+        let is_original = process_epoch == 0 && id.from.number().max(id.to.number()) <= self.present;
         is_original.then_some(Socket::open(0, 0))
     }
 

@@ -10,7 +10,7 @@ use crate::sim::network::Network;
 use crate::time::Instant;
 
 /// Both ends count as running. Whether the receiver really is shows when the message is delivered.
-const RUNNING: Process = Process { life: 0, is_up: true, is_paused: false };
+const RUNNING: Process = Process { process_epoch: 0, is_up: true, is_paused: false };
 
 /// A message that TCP has yet to get through.
 pub(in crate::sim) struct Transfer {

@@ -112,7 +112,7 @@ fn writing_out_the_assumed_values_changes_no_figure() {
             json(&format!("{} --product {product}", shlex::try_quote(path.to_str().unwrap()).unwrap())).unwrap()
         };
         let assumed = report("");
-        let keys: Vec<_> = reading::find(product).unwrap().turnable().map(|(key, _)| key).collect();
+        let keys: Vec<_> = reading::find(product).unwrap().configurable().map(|(key, _)| key).collect();
         let rows = assumed["depends_on"].as_array().unwrap().iter();
         let rows = rows.map(|row| ["setting", "value"].map(|field| row[field].as_str().unwrap()));
         let written =

@@ -14,7 +14,7 @@ fn every_key_of_every_product_is_listed_once() {
         let config = Config::read(&[], Some(product.name)).unwrap();
         let listed = &config.basis.depends_on;
         assert!(listed.iter().all(|dependency| dependency.source == Source::Assumed), "{listed:?}");
-        for (key, _) in product.turnable().filter(|key| (product.name, key.1) != ("redis", "ping-gossip")) {
+        for (key, _) in product.configurable().filter(|key| (product.name, key.1) != ("redis", "ping-gossip")) {
             assert_eq!(listed.iter().filter(|dependency| dependency.setting == key).count(), 1, "{key}");
         }
     }

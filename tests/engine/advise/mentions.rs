@@ -29,7 +29,7 @@ fn every_key_of_every_product_is_reported_whatever_tool_sets_it() {
     ];
     for product in PRODUCTS {
         let listed = read("", product.name).basis.depends_on;
-        let keys = product.turnable().map(|(key, _)| key).filter(|key| listed.iter().any(|it| it.setting == *key));
+        let keys = product.configurable().map(|(key, _)| key).filter(|key| listed.iter().any(|it| it.setting == *key));
         for (key, tool) in keys.flat_map(|key| tools.map(|tool| (key, tool))) {
             // A decisive key needs a valid value, or the input is refused.
             let value = match key {

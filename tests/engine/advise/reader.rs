@@ -2,7 +2,7 @@
 
 use super::Case;
 use gossip_workshop::advise::products::PRODUCTS;
-use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, PLACES, Question, Refusal, reading, text};
+use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, NETWORK_PROFILES, Question, Refusal, reading, text};
 use gossip_workshop::registry;
 use gossip_workshop::time::Duration;
 
@@ -72,12 +72,13 @@ fn the_settings_in_released_links_still_apply() {
 fn every_product_runs_and_is_advised_only_keys_that_it_has() {
     for product in PRODUCTS {
         assert_eq!(reading::find(product.name).unwrap().label, product.label);
-        product.turnable().for_each(|(_, knob)| assert_eq!(product.knob(knob).name, knob));
+        product.configurable().for_each(|(_, knob)| assert_eq!(product.knob(knob).name, knob));
         let reading = reading::read("", Some(product.name)).unwrap();
-        let question = Question { reading: &reading, members: 100, place: &PLACES[2], pause: Duration::from_secs(1) };
+        let question =
+            Question { reading: &reading, members: 100, place: &NETWORK_PROFILES[2], pause: Duration::from_secs(1) };
         for change in question.changes() {
             registry::BUILTIN.check(&question.crash(Some(&change))).unwrap();
-            assert!(change.fixed || product.turnable().any(|(key, _)| key == change.key), "{change:?}");
+            assert!(change.fixed || product.configurable().any(|(key, _)| key == change.key), "{change:?}");
         }
     }
 }

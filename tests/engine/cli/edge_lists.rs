@@ -270,7 +270,7 @@ fn the_largest_graph_reopens_as_a_scenario() {
     let text: String = (0..MAX_LINKS).map(|link| format!("{} {}\n", 2 * link, 2 * link + 1)).collect();
     let graph = read(&text).unwrap();
     let saved = format!("gossip 6\nnodes {}\ntopology {}\n", graph.nodes, graph.topology);
-    assert!(saved.len() + (1 << 20) < scenario::LONGEST, "commands keep a MiB");
+    assert!(saved.len() + (1 << 20) < scenario::MAX_SCENARIO_BYTES, "commands keep a MiB");
     Shape::parse(&scenario::read(&saved).unwrap().topology).unwrap().check(graph.nodes).unwrap();
     assert!(read(&(text + "1 2")).unwrap_err().message.starts_with("Line 100001: An edge list can have at most"));
 }

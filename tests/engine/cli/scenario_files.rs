@@ -102,7 +102,7 @@ fn replay_reports_an_edited_file_and_obeys_flags() {
 fn a_recording_replays_to_its_end_and_may_be_large() {
     let lab = Lab::new("recording");
     let saved = lab.text("replay recorded.gossip");
-    let padding = "#".repeat(scenario::LONGEST);
+    let padding = "#".repeat(scenario::MAX_SCENARIO_BYTES);
     lab.write("large.gossip", lab.read("recorded.gossip").replace("# stands at", &padding));
     let whole = lab.text("replay large.gossip");
     assert!(whole.starts_with(saved.split("\n\n").next().unwrap()) && whole.contains("the recording ends here"));

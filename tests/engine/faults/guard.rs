@@ -27,7 +27,7 @@ pub struct Guard {
     written: BTreeMap<u32, u32>,
     duplicates: bool,
     /// Whether a message may have been corrupted without detection.
-    poisoned: bool,
+    corrupted: bool,
     /// Whether a node's versions never decrease. False for the starter program if disks are lost: the writer counts
     /// from 1 again, and the program treats each write as the newest.
     keeps: bool,
@@ -40,14 +40,14 @@ impl Guard {
         Self {
             known: vec![BTreeMap::new(); nodes],
             values: Vec::new(),
-            up: (0..storm.nodes).map(|index| index < storm.founders()).collect(),
+            up: (0..storm.nodes).map(|index| index < storm.initial_nodes()).collect(),
             lives: vec![0; nodes],
             durable: storm.is_durable(),
             keeps: storm.protocol != "program" || !storm.loses_disks(),
             puts_aside: storm.faults.iter().any(|fault| fault.starts_with("set handling") || fault.starts_with("slow")),
             has_keys: storm.knobs.iter().any(|(knob, _)| *knob == "keys"),
             rolls_empty: storm.faults.iter().any(|fault| fault.starts_with("rolling") && fault.ends_with("empty")),
-            poisoned: storm.may_be_poisoned(),
+            corrupted: storm.may_be_poisoned(),
             written: BTreeMap::new(),
             duplicates,
         }
@@ -73,14 +73,14 @@ impl Guard {
             view.known.iter().for_each(|row| raise(&mut known, row.origin.number(), row.version));
             for (origin, version) in &known {
                 let written = self.written.get(origin).copied().unwrap_or(0);
-                let flipped = self.poisoned && version ^ POISON <= written;
+                let flipped = self.corrupted && version ^ CORRUPT_BIT <= written;
                 prop_assert!(
                     *version <= written || flipped,
                     "node {} knows {origin}:{version}, never written",
                     view.node
                 );
             }
-            let crashed = view.life != self.lives[index];
+            let crashed = view.process_epoch != self.lives[index];
             let returned = view.up && (!self.up[index] || crashed);
             // Rolling restarts overlap, so a node may have restarted and crashed again since the previous check.
             let wiped = returned && empty || (returned || crashed) && (self.rolls_empty || !self.durable);
@@ -88,7 +88,7 @@ impl Guard {
                 let now = known.get(origin).copied().unwrap_or(0);
                 prop_assert!(now >= *before, "node {} fell back from {origin}:{before} to {now}", view.node);
             }
-            (self.known[index], self.up[index], self.lives[index]) = (known, view.up, view.life);
+            (self.known[index], self.up[index], self.lives[index]) = (known, view.up, view.process_epoch);
             hot += view.known.iter().filter(|row| row.hot && view.up).count();
         }
         self.count(run, hot as f64)
@@ -118,7 +118,7 @@ impl Guard {
 }
 
 /// The bit of a version that flips in a corrupted message.
-const POISON: u32 = 1 << 30;
+const CORRUPT_BIT: u32 = 1 << 30;
 
 fn raise(versions: &mut BTreeMap<u32, u32>, origin: u32, version: u32) {
     let newest = versions.entry(origin).or_default();

@@ -134,7 +134,7 @@ impl Storm {
     }
 
     /// Returns how many of the nodes exist at the start.
-    pub fn founders(&self) -> u32 {
+    pub fn initial_nodes(&self) -> u32 {
         self.nodes - self.faults.iter().filter(|fault| *fault == "add-node").count() as u32
     }
 
@@ -164,7 +164,7 @@ impl Storm {
     pub fn setup(&self) -> Setup {
         Setup {
             protocol: self.protocol.into(),
-            nodes: self.founders().to_string(),
+            nodes: self.initial_nodes().to_string(),
             seed: self.seed.to_string(),
             topology: self.topology.into(),
             knobs: self.knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),

@@ -7,7 +7,7 @@
 use super::lab::{Lab, Sample};
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::knob::Problem;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Alarm, Context, Info, MessageKind, NodeId, Order, Protocol, Shape, Start, View, Wire};
 use gossip_workshop::settings::Settings;
 use gossip_workshop::sim::Simulation;
@@ -96,7 +96,7 @@ impl Protocol for Averaging {
 const NODES: u32 = 10_000;
 const CYCLES: u32 = 15;
 
-fn moments(run: &Simulation<Averaging, Bare>) -> (f64, f64) {
+fn moments(run: &Simulation<Averaging, NoopObserver>) -> (f64, f64) {
     let numbers: Sample = (1..=NODES).map(|node| *run.node(NodeId::new(node))).collect();
     (numbers.mean(), numbers.variance())
 }

@@ -22,7 +22,7 @@ use super::lab::{
 };
 use crate::sampling::only_rows;
 use gossip_workshop::observe::{Fate, Flight, Observer};
-use gossip_workshop::protocol::{Effectiveness, NodeId};
+use gossip_workshop::protocol::{DeliveryResult, NodeId};
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};
@@ -263,7 +263,7 @@ impl Observer for Calls {
     fn sent(&mut self, flight: &Flight) -> u32 {
         if CALLS.contains(&flight.kind) { flight.from.number() } else { 0 }
     }
-    fn ended(&mut self, caller: u32, _: Instant, to: NodeId, fate: Fate, _: Effectiveness) {
+    fn ended(&mut self, caller: u32, _: Instant, to: NodeId, fate: Fate, _: DeliveryResult) {
         if caller > 0 && fate == Fate::Arrives {
             self.heard.push((NodeId::new(caller), to));
         }

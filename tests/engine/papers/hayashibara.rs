@@ -4,7 +4,7 @@
 //! published statistics: a heartbeat every 103.5 ms, 0.4% loss, and a round-trip standard deviation of 27.3 ms.
 
 use gossip_workshop::dice::{self, Dice, Purpose};
-use gossip_workshop::kit::phi::{Rhythm, exponential, normal};
+use gossip_workshop::kit::phi::{ArrivalWindow, exponential, normal};
 use gossip_workshop::time::{Duration, Instant};
 
 #[test]
@@ -39,7 +39,7 @@ fn watch(thresholds: [f64; 5]) -> ([f64; 5], [f64; 5]) {
     // The one-way variance is half that of a round trip.
     let strays = 27.3 / 2.0f64.sqrt();
     let at = |micros: f64| Instant::from_micros(micros as u64);
-    let mut rhythm = Rhythm::new(at(0.0), Duration::from_micros(103_500), Duration::from_millis(20));
+    let mut arrival_window = ArrivalWindow::new(at(0.0), Duration::from_micros(103_500), Duration::from_millis(20));
     let (mut last, mut mistakes, mut waits) = (0.0, [0.0; 5], [0.0; 5]);
     for beat in 1..=BEATS {
         let delay = 140.0 + strays * dice::normal(dice.unit(), dice.unit());
@@ -47,13 +47,13 @@ fn watch(thresholds: [f64; 5]) -> ([f64; 5], [f64; 5]) {
         if dice.chance(0.004) || arrives < last {
             continue;
         }
-        let is_late = |threshold: f64| rhythm.normal(at(arrives)) > threshold;
+        let is_late = |threshold: f64| arrival_window.normal(at(arrives)) > threshold;
         mistakes.iter_mut().zip(thresholds).for_each(|(count, threshold)| *count += f64::from(is_late(threshold)));
-        rhythm.beat(at(arrives), Duration::LONGEST);
+        arrival_window.beat(at(arrives), Duration::LONGEST);
         last = arrives;
         if beat % 10_000 == 0 {
             for (wait, threshold) in waits.iter_mut().zip(thresholds) {
-                let silence = (0..).find(|ms| rhythm.normal(at(last + 1e3 * f64::from(*ms))) > threshold);
+                let silence = (0..).find(|ms| arrival_window.normal(at(last + 1e3 * f64::from(*ms))) > threshold);
                 *wait += f64::from(silence.expect("some day")) / (BEATS / 10_000) as f64;
             }
         }
@@ -79,14 +79,14 @@ fn the_threshold_predicts_the_false_positive_rate() {
     const BEATS: u32 = 300_000;
     let mut dice = Dice::new(2, Purpose::Network, 0);
     let mut now = Instant::ZERO;
-    let mut rhythm = Rhythm::new(now, Duration::from_secs(1), Duration::from_millis(200));
+    let mut arrival_window = ArrivalWindow::new(now, Duration::from_secs(1), Duration::from_millis(200));
     let mut wrong = [0.0; 3];
     for _ in 0..BEATS {
         let gap = 1e6 + 2e5 * dice::normal(dice.unit(), dice.unit());
         now = now + Duration::from_micros(gap as u64);
-        let phi = rhythm.normal(now);
+        let phi = arrival_window.normal(now);
         wrong.iter_mut().zip([1.0, 2.0, 3.0]).for_each(|(count, threshold)| *count += f64::from(phi > threshold));
-        rhythm.beat(now, Duration::LONGEST);
+        arrival_window.beat(now, Duration::LONGEST);
     }
     for (count, share) in wrong.into_iter().zip([0.1, 0.01, 0.001]) {
         let expected = share * f64::from(BEATS);

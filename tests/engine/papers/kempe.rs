@@ -1,7 +1,7 @@
 //! Kempe, Dobra, Gehrke 2003, *Gossip-based computation of aggregate information* (FOCS).
 
 use super::lab::{Lab, ROUNDS, Sample};
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::protocols::push_sum::PushSum;
 use gossip_workshop::sim::Simulation;
@@ -10,7 +10,7 @@ const NODES: u32 = 100;
 
 /// Returns the total sum, the total weight, and the potential of section 2, which measures the nodes' distance from the
 /// average.
-fn mass(run: &Simulation<PushSum, Bare>) -> (f64, f64, f64) {
+fn mass(run: &Simulation<PushSum, NoopObserver>) -> (f64, f64, f64) {
     let all = || (1..=NODES).map(|node| run.node(NodeId::new(node)));
     let (sum, weight): (f64, f64) = (all().map(|node| node.sum).sum(), all().map(|node| node.weight).sum());
     (sum, weight, all().map(|node| (node.sum - node.weight * sum / weight).powi(2)).sum())
@@ -42,7 +42,7 @@ fn the_potential_halves_each_round() {
 #[test]
 fn mass_is_conserved_and_all_find_the_average() {
     for knobs in [ROUNDS, "latency=0ms", "clock=sweep"] {
-        let mut run = Lab::<PushSum>::new(NODES, knobs, &["0s inject 1"]).begin::<Bare>(1);
+        let mut run = Lab::<PushSum>::new(NODES, knobs, &["0s inject 1"]).begin::<NoopObserver>(1);
         let (sum, weight, _) = mass(&run);
         run.advance(run.now() + run.interval() * 60, u64::MAX);
         let (sum_after, weight_after, _) = mass(&run);

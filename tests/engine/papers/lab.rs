@@ -1,6 +1,6 @@
 //! Helpers that run a scenario with many seeds and test the statistics of the results.
 
-use gossip_workshop::observe::{Bare, Observer};
+use gossip_workshop::observe::{NoopObserver, Observer};
 use gossip_workshop::protocol::{NodeId, Protocol, Update};
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::registry;
@@ -17,7 +17,7 @@ pub struct Lab<P> {
 }
 
 /// A rumor simulation that keeps only counters.
-pub type Run = Simulation<Rumor, Bare>;
+pub type Run = Simulation<Rumor, NoopObserver>;
 
 /// The update that `at 0s inject 1` writes.
 pub const NEWS: Update = Update { subject: NodeId::new(1), version: 1 };
@@ -64,8 +64,8 @@ impl<P: Protocol> Lab<P> {
     pub fn runs<T>(
         &self,
         runs: u32,
-        done: impl Fn(&Simulation<P, Bare>) -> bool,
-        look: impl Fn(&Simulation<P, Bare>) -> T,
+        done: impl Fn(&Simulation<P, NoopObserver>) -> bool,
+        look: impl Fn(&Simulation<P, NoopObserver>) -> T,
     ) -> Vec<T> {
         let one = |seed| {
             let mut run = self.begin(seed);

@@ -13,7 +13,7 @@ use crate::laws::Heartbeats;
 use crate::sampling::only_rows;
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::knob::Problem;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Alarm, Context, Info, MessageKind, NodeId, Order, Protocol, Shape, Start, View, Wire};
 use gossip_workshop::settings::Settings;
 use gossip_workshop::sim::Simulation;
@@ -91,10 +91,10 @@ const MEMBERS: u32 = 50;
 const LIVE: u32 = MEMBERS - 1;
 
 /// Runs `rounds` rounds, and returns how many live members' heartbeats have not reached every live member.
-fn missed_after(rounds: u32, run: &mut Simulation<Lists, Bare>) -> u32 {
+fn missed_after(rounds: u32, run: &mut Simulation<Lists, NoopObserver>) -> u32 {
     // Each event is a timer or a delivery, and each timer event is one round.
     while run.tally().events - run.tally().delivered < u64::from(rounds) {
-        run.happen(Instant::NEVER);
+        run.run_next(Instant::NEVER);
     }
     run.advance(run.now(), u64::MAX);
     let everywhere = (1..=LIVE).map(|node| *run.node(NodeId::new(node))).fold(u64::MAX, |all, heard| all & heard);

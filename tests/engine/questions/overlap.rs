@@ -88,8 +88,8 @@ fn no_step_mentions_the_return_of_an_unrelated_node() {
         "redis; at 1s kill 1; at 40s restart 1; at 40s kill 5",
     ] {
         for step in steps(&*run_for(70.0, scenario)) {
-            let is_comeback = matches!(step.id, NarrativeStepId::Refuted | NarrativeStepId::Demoted);
-            assert!(!is_comeback || step.node == NodeId::new(5), "{scenario}: {step:?}");
+            let is_return = matches!(step.id, NarrativeStepId::Refuted | NarrativeStepId::Demoted);
+            assert!(!is_return || step.node == NodeId::new(5), "{scenario}: {step:?}");
         }
     }
 }

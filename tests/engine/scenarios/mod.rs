@@ -46,7 +46,7 @@ enum UserAction {
     /// Plays for at most this many events and this much simulated time.
     Watch(u64, Duration),
     /// Runs a command.
-    Say(String),
+    Reply(String),
     /// Seeks to this fraction of the furthest time reached.
     Rewind(f64),
     /// Switches to the branch with this index, if it exists.
@@ -117,7 +117,7 @@ fn scenarios() -> impl Strategy<Value = Scenario> {
         let commands = prop::collection::vec((strategies::moment(), said()), 0..8);
         let action = prop_oneof![
             6 => (1..STRIDE, strategies::moment()).prop_map(|(events, time)| UserAction::Watch(events, time)),
-            3 => said().prop_map(UserAction::Say),
+            3 => said().prop_map(UserAction::Reply),
             2 => (0.0..1.0).prop_map(UserAction::Rewind),
             1 => (0usize..3).prop_map(UserAction::Enter),
             1 => Just(UserAction::Step),
@@ -200,7 +200,7 @@ impl UserAction {
                 return watch(run, until, *events);
             }
             // A rejected command changes nothing, so the error can be ignored.
-            Self::Say(command) => return time(|| _ = run.command(command)),
+            Self::Reply(command) => return time(|| _ = run.command(command)),
             Self::Rewind(share) => {
                 let seen = run.seen().micros() as f64;
                 run.seek(Instant::from_micros((seen * share) as u64));

@@ -53,10 +53,10 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
 #[ignore = "slow"]
 fn a_replica_gets_missed_writes_from_a_hint_or_else_from_a_repair() {
     for seed in 1..=10 {
-        let keepers = owners(&CASSANDRA.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
-        assert_eq!(keepers.len(), 3);
-        let victim = keepers[seed as usize % 3];
-        let writer = (4..=8).find(|node| !keepers.contains(node)).expect("another");
+        let targets = owners(&CASSANDRA.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
+        assert_eq!(targets.len(), 3);
+        let victim = targets[seed as usize % 3];
+        let writer = (4..=8).find(|node| !targets.contains(node)).expect("another");
         let mut commands =
             vec![format!("1s kill {victim}"), format!("40s put {writer} item soup"), format!("50s restart {victim}")];
         let copies = |commands: &[String], seconds| {

@@ -2,7 +2,7 @@
 
 use gossip_workshop::lab::metrics::Scale;
 use gossip_workshop::lab::{Outcome, Plan, finish};
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::consul::Consul;
 use gossip_workshop::registry::{self, prepare};
@@ -11,7 +11,7 @@ use gossip_workshop::sim::Simulation;
 use gossip_workshop::sim::query::Ending;
 use gossip_workshop::time::{Duration, Instant};
 
-type Run = Simulation<Consul, Bare>;
+type Run = Simulation<Consul, NoopObserver>;
 
 fn setup(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Setup {
     let mut setup =
@@ -183,7 +183,7 @@ fn an_agent_that_lost_its_disk_recovers_its_registration_count_from_the_catalog(
 fn a_datacenter_of_absent_nodes_has_no_members_until_they_join() {
     let run = run(16, &[("zones", "2"), ("absent", "8")], &[], 5);
     assert_eq!((belief(&run, 1, 1), belief(&run, 9, 9)), (Belief::Alive, Belief::Unknown));
-    let counted = run.census().expect("Consul tells the living from the dead").opinions()[8];
+    let counted = run.census().expect("Consul tells the living from the dead").by_member()[8];
     assert_eq!(counted.of(Belief::Unknown), 16);
     // The second datacenter forms once its first agents join each other.
     let run = self::run(16, &[("zones", "2"), ("absent", "8")], &["5s join 10 via 9", "6s join 9 via 10"], 30);

@@ -29,11 +29,11 @@ fn a_gossiped_change_reaches_all_nodes_within_seconds() {
 fn a_fallback_hands_off_its_hint_when_the_replica_returns() {
     for seed in 1..=10 {
         let put = |knobs| DYNAMO.run(8, seed, knobs, &["1s put 1"], 5);
-        let keepers = owners(&put(&[]), 8, "lunch");
+        let targets = owners(&put(&[]), 8, "lunch");
         let four = owners(&put(&[("n", "4")]), 8, "lunch");
-        assert_eq!((keepers.len(), four.len()), (3, 4));
-        let next = four.into_iter().find(|node| !keepers.contains(node)).expect("a fourth");
-        let victim = keepers[seed as usize % 3];
+        assert_eq!((targets.len(), four.len()), (3, 4));
+        let next = four.into_iter().find(|node| !targets.contains(node)).expect("a fourth");
+        let victim = targets[seed as usize % 3];
         let writer = (1..=8).find(|node| *node != victim).expect("another");
         let kill = format!("1s kill {victim}");
         let put = format!("2s put {writer} item soup");
@@ -44,7 +44,7 @@ fn a_fallback_hands_off_its_hint_when_the_replica_returns() {
         let hints = facts(&down, 8, "Hint “lunch” for node");
         assert_eq!(hints, [(next, format!("Hint “lunch” for node {victim}"), "soup".to_string())], "seed {seed}");
         let back = DYNAMO.run(8, seed, &[], &commands, 31);
-        assert_eq!((owners(&back, 8, "lunch"), facts(&back, 8, "Hint “lunch” for")), (keepers, vec![]), "seed {seed}");
+        assert_eq!((owners(&back, 8, "lunch"), facts(&back, 8, "Hint “lunch” for")), (targets, vec![]), "seed {seed}");
     }
 }
 
@@ -74,10 +74,10 @@ fn a_one_way_cut_makes_only_its_two_ends_mark_each_other_dead() {
 #[ignore = "slow"]
 fn a_node_that_lost_its_disk_gets_its_carts_back() {
     for seed in 1..=10 {
-        let keepers = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
-        let (kill, restart) = (format!("5s kill {}", keepers[0]), format!("6s restart {} empty", keepers[0]));
+        let targets = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
+        let (kill, restart) = (format!("5s kill {}", targets[0]), format!("6s restart {} empty", targets[0]));
         let after = |seconds| owners(&DYNAMO.run(8, seed, &[], &["1s put 1", &kill, &restart], seconds), 8, "lunch");
-        assert_eq!((after(6), after(240)), (keepers[1..].to_vec(), keepers), "seed {seed}");
+        assert_eq!((after(6), after(240)), (targets[1..].to_vec(), targets), "seed {seed}");
     }
 }
 
@@ -85,14 +85,14 @@ fn a_node_that_lost_its_disk_gets_its_carts_back() {
 #[ignore = "slow"]
 fn the_carts_of_a_node_that_leaves_or_is_removed_move_to_other_nodes() {
     for seed in 1..=10 {
-        let keepers = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
-        let goer = keepers[0];
+        let targets = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
+        let goer = targets[0];
         let (leave, kill, remove) =
             (format!("5s leave {goer}"), format!("5s kill {goer}"), format!("9s remove-node {goer}"));
         for commands in [vec!["1s put 1", &leave], vec!["1s put 1", &kill, &remove]] {
             let run = DYNAMO.run(8, seed, &[], &commands, 240);
             let others: Vec<_> = owners(&run, 8, "lunch").into_iter().filter(|node| *node != goer).collect();
-            assert!(others.len() == 3 && others.contains(&keepers[1]), "seed {seed}: {keepers:?}, then {others:?}");
+            assert!(others.len() == 3 && others.contains(&targets[1]), "seed {seed}: {targets:?}, then {others:?}");
             assert!(!run.inspect(NodeId::new(goer)).expect("a node").up);
             let gone: Vec<_> = (1..=8).filter(|node| *node != goer).map(|node| (node, goer)).collect();
             assert_eq!(believes(&run, 8, Belief::Left), gone, "seed {seed}");

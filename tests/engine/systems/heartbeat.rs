@@ -1,6 +1,6 @@
 //! All-to-all heartbeats: their cost, their detection time, and their false positives under packet loss.
 
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::protocols::heartbeat::Heartbeat;
 use gossip_workshop::registry::prepare;
@@ -8,7 +8,13 @@ use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::{Simulation, scenario};
 use gossip_workshop::time::Instant;
 
-fn run(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds: u64) -> Simulation<Heartbeat, Bare> {
+fn run(
+    nodes: u32,
+    seed: u32,
+    knobs: &[(&str, &str)],
+    commands: &[&str],
+    seconds: u64,
+) -> Simulation<Heartbeat, NoopObserver> {
     let mut setup =
         Setup { protocol: "heartbeat".into(), nodes: nodes.to_string(), seed: seed.to_string(), ..Setup::default() };
     setup.knobs.extend(knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
@@ -62,7 +68,7 @@ fn on_a_one_way_ring_only_the_successor_detects_a_crash() {
     for seed in 1..=10 {
         let setup = scenario::read(&format!("gossip 6; seed {seed}; {ring}")).unwrap();
         let (settings, commands) = prepare::<Heartbeat>(&setup).unwrap();
-        let mut run = Simulation::<Heartbeat, Bare>::new(settings, commands).unwrap();
+        let mut run = Simulation::<Heartbeat, NoopObserver>::new(settings, commands).unwrap();
         run.advance(Instant::from_micros(60_000_000), u64::MAX);
         let detection = &run.tally().detection;
         assert_eq!(detection.false_positives, 0);

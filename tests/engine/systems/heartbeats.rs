@@ -1,7 +1,7 @@
 //! Gossiped heartbeats: their cost, their detection time, and their false positives.
 
 use crate::laws;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::protocols::heartbeats::Heartbeats;
 use gossip_workshop::registry::prepare;
@@ -11,7 +11,7 @@ use gossip_workshop::time::Instant;
 
 const NODES: u32 = 20;
 
-fn begin(seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Simulation<Heartbeats, Bare> {
+fn begin(seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Simulation<Heartbeats, NoopObserver> {
     let mut setup =
         Setup { protocol: "heartbeats".into(), nodes: NODES.to_string(), seed: seed.to_string(), ..Setup::default() };
     setup.knobs.extend(knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
@@ -24,7 +24,7 @@ fn second(second: u64) -> Instant {
     Instant::from_micros(second * 1_000_000)
 }
 
-fn run(seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds: u64) -> Simulation<Heartbeats, Bare> {
+fn run(seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds: u64) -> Simulation<Heartbeats, NoopObserver> {
     let mut run = begin(seed, knobs, commands);
     run.advance(second(seconds), u64::MAX);
     run
@@ -106,7 +106,8 @@ fn a_normal_phi_detector_is_faster_but_has_many_false_positives() {
 fn a_node_that_lost_its_heartbeat_counter_stays_dead_until_it_is_removed() {
     let commands = ["100s kill 1-2", "103s restart 1", "103s restart 2 empty"];
     let mut run = begin(1, &[], &commands);
-    let taken_for = |run: &Simulation<Heartbeats, Bare>, subject| run.belief(NodeId::new(7), NodeId::new(subject));
+    let taken_for =
+        |run: &Simulation<Heartbeats, NoopObserver>, subject| run.belief(NodeId::new(7), NodeId::new(subject));
     run.advance(second(140), u64::MAX);
     assert_eq!([1, 2].map(|subject| taken_for(&run, subject)), [Belief::Alive, Belief::Dead]);
     run.advance(second(180), u64::MAX);

@@ -1,7 +1,7 @@
 //! memberlist against real Consul, Nomad, Serf and Alertmanager processes. `docs/validation.md` describes the method.
 
 use super::cluster::{System, assert_close, median, on_loopback};
-use gossip_workshop::kit::suspicion::MOST_ACCUSERS;
+use gossip_workshop::kit::suspicion::MAX_ACCUSERS;
 
 /// Returns the IP bytes that an idle node sends per second.
 fn idle_traffic(protocol: &'static str, nodes: u32, knobs: &str) -> f64 {
@@ -52,7 +52,7 @@ fn crashes_are_detected_within_10_percent_of_the_real_time() {
 #[test]
 #[ignore = "slow"]
 fn a_large_suspicion_multiplier_still_reaches_its_minimum_timeout() {
-    const { assert!(MOST_ACCUSERS < 8, "eight confirmations must exceed what a suspicion stores inline") };
+    const { assert!(MAX_ACCUSERS < 8, "eight confirmations must exceed what a suspicion stores inline") };
     let setup = System("swim").setup(100, 1, &on_loopback("suspicion-mult=10"), &["1s kill 1"]);
     let detected = median(&setup, 5, 60, "detect_first");
     assert!((21.0..24.0).contains(&detected), "{detected} s for one probe and 10 × log10(100) s of suspicion");

@@ -9,7 +9,7 @@ use crate::sampling::only_rows;
 use gossip_workshop::lab::Plan;
 use gossip_workshop::lab::metrics::METRICS;
 use gossip_workshop::observe::shards::Shards;
-use gossip_workshop::observe::{Observer, Occasion};
+use gossip_workshop::observe::{NodeEvent, Observer};
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::redis::Redis;
 use gossip_workshop::registry::{self, prepare};
@@ -132,18 +132,18 @@ struct Watch(Vec<(Instant, Fact)>);
 #[derive(Clone, Debug, PartialEq)]
 enum Fact {
     Believes(u32, u32, Belief),
-    Befell(u32, Occasion),
+    Node(u32, NodeEvent),
 }
 
 impl Observer for Watch {
     fn new(_: u32, _: Duration) -> Self {
         Self::default()
     }
-    fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, _: NodeId) {
+    fn on_status_change(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, _: NodeId) {
         self.0.push((at, Fact::Believes(node.number(), subject.number(), belief)));
     }
-    fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
-        self.0.push((at, Fact::Befell(node.number(), occasion)));
+    fn on_node_event(&mut self, at: Instant, node: NodeId, node_event: NodeEvent) {
+        self.0.push((at, Fact::Node(node.number(), node_event)));
     }
 }
 
@@ -192,12 +192,11 @@ fn cut(
 #[ignore = "slow"]
 fn an_isolated_node_refuses_clients_and_recovers_as_in_real_clusters() {
     let refuses =
-        |story: &[(f64, Fact)], _| first(story, 12.0, |fact| *fact == Fact::Befell(1, Occasion::Serves(false)));
+        |story: &[(f64, Fact)], _| first(story, 12.0, |fact| *fact == Fact::Node(1, NodeEvent::Serves(false)));
     let accepts =
-        |story: &[(f64, Fact)], heal| last(story, heal, |fact| *fact == Fact::Befell(1, Occasion::Serves(true)));
-    let replaced = |story: &[(f64, Fact)], _| {
-        first(story, 12.0, |fact| matches!(fact, Fact::Befell(_, Occasion::TookOver { .. })))
-    };
+        |story: &[(f64, Fact)], heal| last(story, heal, |fact| *fact == Fact::Node(1, NodeEvent::Serves(true)));
+    let replaced =
+        |story: &[(f64, Fact)], _| first(story, 12.0, |fact| matches!(fact, Fact::Node(_, NodeEvent::TookOver { .. })));
     let settled =
         |story: &[(f64, Fact)], heal| last(story, heal, |fact| matches!(fact, Fact::Believes(.., Belief::Alive)));
     let within = |what: &str, found: &[f64], min: f64, max: f64| {
@@ -213,9 +212,7 @@ fn an_isolated_node_refuses_clients_and_recovers_as_in_real_clusters() {
     within("five seconds at most", &cut("5s", "1", 15, &[("no-failover", "on")], accepts), 5.03, 5.76);
     within(
         "a replica refuses, too",
-        &cut("2s", "4", 8, &[], |story, _| {
-            first(story, 12.0, |fact| *fact == Fact::Befell(4, Occasion::Serves(false)))
-        }),
+        &cut("2s", "4", 8, &[], |story, _| first(story, 12.0, |fact| *fact == Fact::Node(4, NodeEvent::Serves(false)))),
         2.11,
         2.80,
     );
@@ -229,7 +226,7 @@ fn a_master_that_hangs_is_replaced_like_one_that_dies() {
         let commands = ["12.37s freeze 1", "20.37s thaw 1"];
         let (run, story) = run(&setup(6, seed, &[("node-timeout", "2s")], &commands), 21);
         assert_eq!(role(&run, 1), "replica of node 4");
-        first(&story, 12.37, |fact| matches!(fact, Fact::Befell(4, Occasion::TookOver { .. })))
+        first(&story, 12.37, |fact| matches!(fact, Fact::Node(4, NodeEvent::TookOver { .. })))
     }));
     compare("new master", &taken, 30, read("3.14 3.81 4.19 0.27"));
 }
@@ -242,7 +239,7 @@ fn a_master_that_returns_during_the_election_can_still_lose_its_slots() {
     let commands = ["12s isolate 1", "15s heal"];
     let late = (1..=30).filter(|seed| {
         let (run, story) = run(&setup(6, *seed, &[("node-timeout", "2s")], &commands), 25);
-        let taken = first(&story, 15.0, |fact| matches!(fact, Fact::Befell(4, Occasion::TookOver { .. })));
+        let taken = first(&story, 15.0, |fact| matches!(fact, Fact::Node(4, NodeEvent::TookOver { .. })));
         taken.is_some() && role(&run, 1) == "replica of node 4"
     });
     assert!(late.count() >= 20, "six of six real ones did");
@@ -343,7 +340,7 @@ fn a_replaced_master_restarts_as_a_replica_or_without_its_disk_as_a_new_node() {
     let knobs = [("node-timeout", "2s")];
     let (back, story) = run(&setup(6, 1, &knobs, &["12s kill 1", "20s restart 1"]), 30);
     assert_eq!((role(&back, 1), role(&back, 4)), ("replica of node 4".into(), "master".into()));
-    let knows = first(&story, 20.0, |fact| *fact == Fact::Befell(1, Occasion::Serves(true)));
+    let knows = first(&story, 20.0, |fact| *fact == Fact::Node(1, NodeEvent::Serves(true)));
     assert!(knows.is_some_and(|after| after < 0.5), "a replica accepts at once: {knows:?}");
     let (empty, _) = run(&setup(6, 1, &knobs, &["12s kill 1", "20s restart 1 empty"]), 30);
     assert_eq!(role(&empty, 1), "master without slots");
@@ -356,7 +353,7 @@ fn a_replaced_master_restarts_as_a_replica_or_without_its_disk_as_a_new_node() {
 fn a_replica_that_has_just_restarted_cannot_take_over() {
     let taken_over = |commands: &[&str]| {
         let (_, story) = run(&setup(6, 1, &[("node-timeout", "2s")], commands), 50);
-        first(&story, 20.0, |fact| matches!(fact, Fact::Befell(1, Occasion::TookOver { .. }))).is_some()
+        first(&story, 20.0, |fact| matches!(fact, Fact::Node(1, NodeEvent::TookOver { .. }))).is_some()
     };
     assert!(!taken_over(&["12s kill 1", "20s restart 1", "24s kill 4"]), "eight of eight real ones did not");
     assert!(taken_over(&["12s kill 1", "20s restart 1", "28s kill 4"]));
@@ -366,7 +363,7 @@ fn a_replica_that_has_just_restarted_cannot_take_over() {
 #[test]
 fn a_master_that_is_back_within_the_timeout_stays_master() {
     let (run, story) = run(&setup(6, 1, &[("node-timeout", "5s")], &["12s kill 1", "13s restart 1"]), 25);
-    let accepts = first(&story, 13.0, |fact| *fact == Fact::Befell(1, Occasion::Serves(true))).expect("it accepts");
+    let accepts = first(&story, 13.0, |fact| *fact == Fact::Node(1, NodeEvent::Serves(true))).expect("it accepts");
     assert!((2.0..2.3).contains(&accepts), "{accepts}");
     assert!(first(&story, 12.0, |fact| matches!(fact, Fact::Believes(.., Belief::Suspect))).is_none());
     assert_eq!(role(&run, 1), "master");
@@ -375,7 +372,7 @@ fn a_master_that_is_back_within_the_timeout_stays_master() {
 /// Returns the nodes' replies to commands, each prefixed with its node.
 fn said(story: &[(f64, Fact)]) -> Vec<String> {
     let answer = |(_, fact): &(f64, Fact)| match fact {
-        Fact::Befell(node, Occasion::Said(answer)) => Some(format!("{node}: {answer}")),
+        Fact::Node(node, NodeEvent::Replied(answer)) => Some(format!("{node}: {answer}")),
         _ => None,
     };
     story.iter().filter_map(answer).collect()
@@ -398,9 +395,9 @@ fn a_forgotten_node_returns_after_a_minute_if_one_peer_still_knows_it() {
 fn a_manual_failover_causes_no_outage() {
     let (after, story) = run(&setup(6, 1, &[], &["12s failover 4"]), 20);
     assert_eq!((role(&after, 1), role(&after, 4)), ("replica of node 4".into(), "master".into()));
-    let taken = first(&story, 12.0, |fact| matches!(fact, Fact::Befell(4, Occasion::TookOver { votes: 2.., .. })));
+    let taken = first(&story, 12.0, |fact| matches!(fact, Fact::Node(4, NodeEvent::TookOver { votes: 2.., .. })));
     assert!(taken.is_some_and(|after| after < 0.5), "{taken:?}");
-    assert!(first(&story, 0.0, |fact| matches!(fact, Fact::Befell(_, Occasion::Serves(false)))).is_none());
+    assert!(first(&story, 0.0, |fact| matches!(fact, Fact::Node(_, NodeEvent::Serves(false)))).is_none());
 }
 
 #[test]
@@ -420,7 +417,7 @@ fn a_takeover_revives_a_cluster_that_lost_most_masters_and_the_old_masters_retur
             ];
             let (after, story) = run(&setup(6, seed, &[("node-timeout", "2s")], &commands), 46);
             let promoted =
-                first(&story, 0.0, |fact| matches!(fact, Fact::Befell(_, Occasion::TookOver { votes: 0, .. })));
+                first(&story, 0.0, |fact| matches!(fact, Fact::Node(_, NodeEvent::TookOver { votes: 0, .. })));
             assert_eq!(promoted, Some(20.0));
             let replies = said(&story);
             assert!(replies[0].starts_with(down), "{replies:?}");

@@ -1,7 +1,7 @@
 //! Redis Cluster at sizes that take too long for every test run. `cargo xtask release sweeps` runs these.
 
 use super::redis::{compare_kills, setup};
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocols::redis::Redis;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::sim::Simulation;
@@ -18,7 +18,7 @@ fn larger_clusters_fail_over_as_fast_as_real_ones() {
 #[ignore = "takes half a minute"]
 fn detecting_the_crash_of_a_third_of_2000_nodes_needs_under_64_megabytes() {
     let (settings, commands) = prepare::<Redis>(&setup(2_000, 1, &[], &["2s kill 1-333,1334-1666"])).expect("a run");
-    let mut run = Simulation::<Redis, Bare>::new(settings, commands).expect("prepared");
+    let mut run = Simulation::<Redis, NoopObserver>::new(settings, commands).expect("prepared");
     for second in 1..=35 {
         run.advance(Instant::from_micros(second * 1_000_000), u64::MAX);
         assert!(run.size() < 64_000_000, "{} bytes after {second} s", run.size());

@@ -152,9 +152,9 @@ fn copies(run: &Run, nodes: u32, key: &str) -> Vec<u32> {
 #[ignore = "slow"]
 fn a_fallback_hands_off_within_two_minutes_and_a_lost_disk_is_repaired() {
     for seed in every_nth(5, 1..=10) {
-        let keepers = copies(&RIAK.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
-        assert_eq!(keepers.len(), 3);
-        let victim = keepers[seed as usize % 3];
+        let targets = copies(&RIAK.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
+        assert_eq!(targets.len(), 3);
+        let victim = targets[seed as usize % 3];
         let writer = (1..=8).find(|node| *node != victim).expect("another");
         let commands =
             [format!("1s kill {victim}"), format!("2s put {writer} item soup"), format!("10s restart {victim}")];
@@ -165,7 +165,7 @@ fn a_fallback_hands_off_within_two_minutes_and_a_lost_disk_is_repaired() {
         assert_eq!([after(60), after(123)], [(2, 1), (3, 0)], "seed {seed}");
         let loss = ["1s put 1".to_string(), format!("5s kill {victim}"), format!("6s restart {victim} empty")];
         let lost = |seconds| copies(&RIAK.run(8, seed, &[], &loss.each_ref().map(String::as_str), seconds), 8, "lunch");
-        assert_eq!((lost(10).len(), lost(1_200)), (2, keepers), "seed {seed}");
+        assert_eq!((lost(10).len(), lost(1_200)), (2, targets), "seed {seed}");
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Rules and constants come from hashicorp/serf (`serf.go`, `delegate.go`, `config.go`). Latency is 0.2 to 1 ms.
 
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::serf::Serf;
 use gossip_workshop::protocols::swim::Swim;
@@ -11,9 +11,14 @@ use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};
 
-type Run = Simulation<Serf, Bare>;
+type Run = Simulation<Serf, NoopObserver>;
 
-fn cluster<P: Protocol>(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Simulation<P, Bare> {
+fn cluster<P: Protocol>(
+    nodes: u32,
+    seed: u32,
+    knobs: &[(&str, &str)],
+    commands: &[&str],
+) -> Simulation<P, NoopObserver> {
     let (nodes, seed) = (nodes.to_string(), seed.to_string());
     let mut setup = Setup { protocol: P::INFO.name.into(), nodes, seed, ..Setup::default() };
     setup.knobs.insert("latency".into(), "0.2ms..1ms".into());
@@ -23,7 +28,7 @@ fn cluster<P: Protocol>(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands:
     Simulation::new(settings, commands).expect("prepared")
 }
 
-fn run_until<P: Protocol>(mut run: Simulation<P, Bare>, seconds: f64) -> Simulation<P, Bare> {
+fn run_until<P: Protocol>(mut run: Simulation<P, NoopObserver>, seconds: f64) -> Simulation<P, NoopObserver> {
     run.advance(Instant::from_micros((seconds * 1e6) as u64), u64::MAX);
     run
 }
@@ -141,7 +146,7 @@ fn each_of_a_hundred_agents_sends_an_event_twelve_times() {
     let run = run_until(cluster::<Serf>(100, 1, &[("anti-entropy", "off")], &["5s inject 7"]), 15.0);
     let (tally, entry) = (run.tally(), run.tally().updates()[0]);
     assert_eq!((tally.telling, tally.spreading, tally.all_know()), (1_200, 0, true));
-    assert!(entry.last.since(entry.born) < Duration::from_secs(1));
+    assert!(entry.last.since(entry.written_at) < Duration::from_secs(1));
 }
 
 #[test]

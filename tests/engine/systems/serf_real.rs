@@ -6,7 +6,7 @@
 //! tolerance.
 
 use crate::sampling::only_rows;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, Knowledge, NodeId, Protocol, Update};
 use gossip_workshop::protocols::serf::Serf;
 use gossip_workshop::registry::prepare;
@@ -14,7 +14,7 @@ use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};
 
-type Run = Simulation<Serf, Bare>;
+type Run = Simulation<Serf, NoopObserver>;
 /// The real minimum, median and maximum, and the tolerance of the median.
 type Row = (f64, f64, f64, f64);
 

@@ -10,7 +10,7 @@
 //! host.
 
 use crate::sampling::every_nth;
-use gossip_workshop::observe::{Bare, Tally};
+use gossip_workshop::observe::{NoopObserver, Tally};
 use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
@@ -33,7 +33,7 @@ fn rollout(gap_ms: u64, capacity: u64, seed: u32) -> Tally {
     setup.knobs.extend(knobs.map(|(name, value)| (name.to_string(), value.to_string())));
     setup.commands.push(format!("10s rolling 4-100 1 {gap_ms}ms 1s"));
     let (settings, commands) = prepare::<Swim>(&setup).expect("a scenario");
-    let mut run = Simulation::<Swim, Bare>::new(settings, commands).expect("prepared");
+    let mut run = Simulation::<Swim, NoopObserver>::new(settings, commands).expect("prepared");
     run.advance(Instant::from_micros((50_000 + 97 * gap_ms) * 1_000), u64::MAX);
     run.tally().clone()
 }

@@ -45,7 +45,7 @@ impl Observer for Watch {
     fn learned(&mut self, at: Instant, _: NodeId, _: Update, _: u32, _: NodeId, _: Means) {
         self.heard.push(at);
     }
-    fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
+    fn on_status_change(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
         self.beliefs.push((at, node, subject, belief, source));
     }
 }
@@ -205,7 +205,7 @@ fn a_broadcast_reaches_all_members_within_a_second() {
                 run_until(cluster(nodes, seed, &[("loss", loss), ("anti-entropy", "off")], &["5s inject 7"]), 10.0);
             let entry = run.tally().updates()[0];
             assert_eq!(entry.heard, u64::from(nodes) - 1, "{nodes} nodes, loss {loss}, seed {seed}");
-            entry.last.since(entry.born).seconds()
+            entry.last.since(entry.written_at).seconds()
         };
         let spread: Vec<f64> = (1..=seeds).map(spread).collect();
         assert!((low..=high).contains(&median(spread.clone())), "{nodes} nodes, loss {loss}: {spread:?}");
@@ -272,7 +272,7 @@ fn late_nacks_worsen_the_health_score_of_the_prober() {
     for (profile, score) in [("lan", "3"), ("local", "0")] {
         let mut run = cluster(6, 1, &[("profile", profile)], &["10s kill 1"]);
         while run.observer().beliefs.is_empty() {
-            assert!(run.happen(at(60.0)), "nobody suspects");
+            assert!(run.run_next(at(60.0)), "nobody suspects");
         }
         let (_, prober, _, belief, source) = run.observer().beliefs[0];
         assert_eq!((belief, source), (Belief::Suspect, NodeId::NOBODY));

@@ -3,7 +3,7 @@
 use super::sender::{Log, MESSAGES, Sender};
 use crate::faults::runner;
 use crate::sampling::only_rows;
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{NodeId, Protocol};
 use gossip_workshop::registry::prepare;
 use gossip_workshop::sim::{Simulation, scenario};
@@ -14,7 +14,7 @@ use proptest::prelude::*;
 fn logs<P: Protocol<Node = Log>>(nodes: u32, statements: &str, seconds: u64) -> Vec<Log> {
     let setup = scenario::read(&format!("gossip 6; nodes {nodes}; {statements}")).unwrap();
     let (settings, commands) = prepare::<P>(&setup).unwrap();
-    let mut run = Simulation::<P, Bare>::new(settings, commands).unwrap();
+    let mut run = Simulation::<P, NoopObserver>::new(settings, commands).unwrap();
     run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
     (1..=nodes).map(|node| run.node(NodeId::new(node)).clone()).collect()
 }

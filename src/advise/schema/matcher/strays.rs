@@ -14,7 +14,7 @@ impl Matcher<'_> {
     /// Reports what looks like a gossip setting but matched nothing: unknown, misspelled and misplaced keys.
     pub(super) fn report_strays(&mut self) {
         let (product, label) = (self.reading.product, self.schema.signature.label);
-        let names = product.turnable().map(|(name, _)| name).chain(self.ring.map(|_| "heartbeat_timeout"));
+        let names = product.configurable().map(|(name, _)| name).chain(self.ring.map(|_| "heartbeat_timeout"));
         let mut names: Vec<(&str, String)> = names.map(|name| (name, letters(name))).collect();
         names.retain(|(_, letters)| letters.len() >= MIN_DISTINCTIVE);
         let namespace = path_of(product, product.prefix);

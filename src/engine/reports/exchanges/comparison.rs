@@ -99,7 +99,7 @@ pub enum ComparisonResult {
 
 /// Returns when an update was written; `None` if it was preloaded or is corrupt.
 pub(super) fn written_at(world: &dyn World, update: Update) -> Option<Instant> {
-    Some(world.tally().of(update)?.born)
+    Some(world.tally().of(update)?.written_at)
 }
 
 /// Summarizes a comparison of two nodes' states. Of several differences, it shows the latest write that the exchange

@@ -62,8 +62,8 @@ impl Log {
             }
         }
         // A step can end between two events with the same time, so replay the last instant one event at a time.
-        while (self.world.tally().events < present.tally().events || self.world.acted() < present.acted())
-            && self.world.happen(self.end)
+        while (self.world.tally().events < present.tally().events || self.world.executed() < present.executed())
+            && self.world.run_next(self.end)
         {
             self.drain_trace();
         }

@@ -155,8 +155,8 @@ impl Reports<'_> {
 
     /// Returns when anti-entropy first delivered the highlighted update, or `NEVER`.
     fn first_repair(&self) -> Instant {
-        let Some(story) = self.present.recorder().watched_story() else { return Instant::NEVER };
-        let repairs = story.heard.iter().zip(&story.repaired).filter(|(_, is_repaired)| **is_repaired);
+        let Some(spread) = self.present.recorder().watched_spread() else { return Instant::NEVER };
+        let repairs = spread.heard.iter().zip(&spread.repaired).filter(|(_, is_repaired)| **is_repaired);
         repairs.map(|(at, _)| *at).min().unwrap_or(Instant::NEVER)
     }
 

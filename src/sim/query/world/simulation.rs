@@ -46,8 +46,8 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.commands()
     }
 
-    fn acted(&self) -> usize {
-        self.acted()
+    fn executed(&self) -> usize {
+        self.executed()
     }
 
     fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId> {
@@ -282,8 +282,8 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.advance(until, max_events)
     }
 
-    fn happen(&mut self, until: Instant) -> bool {
-        self.happen(until)
+    fn run_next(&mut self, until: Instant) -> bool {
+        self.run_next(until)
     }
 
     fn ending(&self, until: Until) -> Option<Ending> {

@@ -5,7 +5,7 @@ use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::frame::{Frame, bits};
 use gossip_workshop::engine::reports::Query;
 use gossip_workshop::explain::{ActionQuestion, QuestionAction, QuestionKind};
-use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::consul::Consul;
 use gossip_workshop::protocols::program::STARTER;
@@ -33,9 +33,9 @@ pub struct Cluster {
     /// slow.
     processes: RefCell<((usize, u32), Vec<u8>)>,
     /// A typed copy of the run, advanced on demand, because `Engine` does not expose a Consul server's leader.
-    consul: RefCell<Option<Simulation<Consul, Bare>>>,
+    consul: RefCell<Option<Simulation<Consul, NoopObserver>>>,
     /// The same for a Riak node's ring.
-    riak: RefCell<Option<Simulation<Riak, Bare>>>,
+    riak: RefCell<Option<Simulation<Riak, NoopObserver>>>,
 }
 
 impl Cluster {

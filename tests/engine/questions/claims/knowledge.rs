@@ -26,9 +26,9 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     had_left.retain(|&(node, subject)| fork.state().belief(node, subject) == Belief::Left as u8);
     // An added node that has never seen the subjects cannot learn that they have returned.
     let is_return = matches!(question.action, QuestionAction::Restart | QuestionAction::Resume);
-    let founders: u32 = cluster.run.setup().nodes.parse().unwrap();
+    let initial_nodes: u32 = cluster.run.setup().nodes.parse().unwrap();
     let never_knew = |&(node, subject): &(u32, u32)| {
-        node > fork.size() || node > founders && fork.state().belief(node, subject) == Belief::Unknown as u8
+        node > fork.size() || node > initial_nodes && fork.state().belief(node, subject) == Belief::Unknown as u8
     };
     let unacquainted =
         Vec::from_iter(unheard.iter().filter(|pair| is_return && never_knew(pair)).map(|(node, _)| *node));

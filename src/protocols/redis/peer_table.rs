@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 /// An entry in a node table: one node's view of a peer, or of itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Standing {
+pub struct PeerEntry {
     /// `Suspect` stands for PFAIL, and `Dead` for FAIL.
     pub belief: Belief,
     /// Distinguishes the node IDs that the machine has had. It is 0 for the original one.
@@ -18,7 +18,7 @@ pub struct Standing {
     pub epoch: u32,
 }
 
-impl Standing {
+impl PeerEntry {
     /// Returns the entry of a healthy master.
     pub fn well(birth: u8, epoch: u32) -> Self {
         Self { belief: Belief::Alive, birth, master: 0, epoch }
@@ -39,17 +39,17 @@ impl Standing {
     }
 }
 
-impl From<Standing> for Belief {
-    fn from(standing: Standing) -> Self {
-        standing.belief
+impl From<PeerEntry> for Belief {
+    fn from(peer_entry: PeerEntry) -> Self {
+        peer_entry.belief
     }
 }
 
-impl From<Standing> for u32 {
-    fn from(standing: Standing) -> Self {
-        (standing.epoch << 12 | Self::from(standing.master))
-            ^ (standing.belief as Self) << 29
-            ^ Self::from(standing.birth) << 21
+impl From<PeerEntry> for u32 {
+    fn from(peer_entry: PeerEntry) -> Self {
+        (peer_entry.epoch << 12 | Self::from(peer_entry.master))
+            ^ (peer_entry.belief as Self) << 29
+            ^ Self::from(peer_entry.birth) << 21
     }
 }
 
@@ -68,19 +68,19 @@ pub struct Flags {
 
 /// The node tables of all nodes.
 #[derive(Clone, Debug, Default)]
-pub struct Standings {
-    views: Views<Standing>,
+pub struct PeerTable {
+    views: Views<PeerEntry>,
     /// The flags of each node's table, indexed by the node that owns the table.
     flags: Vec<Flags>,
     /// The last `nodes.conf` saved. Nodes that crash together usually have equal tables, and share this copy.
-    saved: Rc<[Standing]>,
+    saved: Rc<[PeerEntry]>,
 }
 
-impl Standings {
-    /// Creates tables for `nodes` nodes. The first `present` know each other, with the entries that `standing` returns.
-    pub fn new(nodes: u32, present: u32, standing: impl Fn(NodeId) -> Standing) -> Self {
+impl PeerTable {
+    /// Creates tables for `nodes` nodes. The first `present` know each other, with the entries that `peer_entry` returns.
+    pub fn new(nodes: u32, present: u32, peer_entry: impl Fn(NodeId) -> PeerEntry) -> Self {
         let mut views = Views::default();
-        views.found_each(nodes, present, standing);
+        views.init_each(nodes, present, peer_entry);
         let known = (1..=present).map(NodeId::new).collect();
         let mut flags = vec![Flags { known, ..Flags::default() }; present as usize];
         flags.resize(nodes as usize, Flags::default());
@@ -94,7 +94,7 @@ impl Standings {
     }
 
     /// Returns the table entries for all pairs of nodes.
-    pub fn views(&self) -> &Views<Standing> {
+    pub fn views(&self) -> &Views<PeerEntry> {
         &self.views
     }
 
@@ -104,18 +104,18 @@ impl Standings {
     }
 
     /// Sets `observer`'s table entry for `subject`.
-    pub fn set(&mut self, observer: NodeId, subject: NodeId, standing: Standing) {
-        self.views.set(observer, subject, standing);
+    pub fn set(&mut self, observer: NodeId, subject: NodeId, peer_entry: PeerEntry) {
+        self.views.set(observer, subject, peer_entry);
         let flags = &mut self.flags[observer.index()];
-        flags.known.set(subject, standing.belief != Belief::Unknown);
-        flags.suspected.set(subject, standing.belief == Belief::Suspect);
-        flags.failed.set(subject, standing.belief == Belief::Dead);
-        flags.reborn.set(subject, standing.birth > 0);
+        flags.known.set(subject, peer_entry.belief != Belief::Unknown);
+        flags.suspected.set(subject, peer_entry.belief == Belief::Suspect);
+        flags.failed.set(subject, peer_entry.belief == Belief::Dead);
+        flags.reborn.set(subject, peer_entry.birth > 0);
         flags.changes = flags.changes.wrapping_add(1);
     }
 
     /// Clears the table of `observer`, whose process has ended, and returns its contents as `nodes.conf`.
-    pub fn save(&mut self, observer: NodeId) -> Rc<[Standing]> {
+    pub fn save(&mut self, observer: NodeId) -> Rc<[PeerEntry]> {
         let all = self.views.all(observer);
         if *all != *self.saved {
             self.saved = all.into();

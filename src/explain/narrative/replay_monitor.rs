@@ -1,6 +1,6 @@
 //! Watches a traced replay for details that a normal run does not record: timers, tallies, hints and contacts.
 
-use super::incident::{Incident, What};
+use super::incident::{Incident, IncidentKind};
 use super::timers::{begin_wait, heartbeat_behind};
 use super::{NarrativeArrow, NarrativeTimer};
 use crate::explain::model::sides::Sides;
@@ -56,7 +56,7 @@ impl Snapshot {
 }
 
 #[derive(Clone)]
-pub(crate) struct Witness {
+pub(crate) struct ReplayMonitor {
     question: ActionQuestion,
     start: f64,
     /// The sides of the network partition, as they were before the user's action.
@@ -82,7 +82,7 @@ fn is_lost(world: &dyn World, node: NodeId, peer: NodeId) -> bool {
     !(world.is_running(peer) && world.are_linked(node, peer))
 }
 
-impl Witness {
+impl ReplayMonitor {
     pub(super) fn new(question: &ActionQuestion, record: &AnswerRecord, start: f64) -> Self {
         let changes = record.changes.iter().map(|change| (change.at, change.node));
         let moments = changes.chain(question.steps.iter().map(|step| (step.at, step.node)));
@@ -200,7 +200,7 @@ impl Witness {
             }
             if let (&Trigger::Message { from, .. }, Some(event)) = (&trigger, event) {
                 if self.is_contact(from, node) {
-                    self.contacts.insert(event.id, incident(What::Contact, None, None));
+                    self.contacts.insert(event.id, incident(IncidentKind::Contact, None, None));
                 }
                 let sighting = self.sighting(world, from, activity);
                 self.incidents.extend(sighting.map(|what| incident(what, Some(from), Some(Belief::Alive))));
@@ -217,7 +217,7 @@ impl Witness {
         node: NodeId,
         new: &Snapshot,
         trigger: &Trigger,
-    ) -> Vec<(What, Option<NodeId>)> {
+    ) -> Vec<(IncidentKind, Option<NodeId>)> {
         let old = &self.nodes[node.index()];
         let is_new = |tally: &&Count| match tally.id {
             CONFIRMATIONS => false,
@@ -228,15 +228,15 @@ impl Witness {
         let tallies = new.tallies.iter().filter(is_new);
         let leader_of_last = |tally: &Count| world.leadership(*tally.nodes.last()?)?.leader;
         let describe = |tally: &Count| match tally.id {
-            REFUSALS => (What::VoteRefused, leader_of_last(tally)),
-            _ => (What::Counted(tally.clone()), Some(tally.subject)),
+            REFUSALS => (IncidentKind::VoteRefused, leader_of_last(tally)),
+            _ => (IncidentKind::Counted(tally.clone()), Some(tally.subject)),
         };
         let mut found: Vec<_> = tallies.map(describe).collect();
         // After a ring change, a former replica's copy turns into hints for the new replicas, although none was
         // unreachable.
         let is_former_replica = old.has_own_copy && !new.has_own_copy;
         let hints = new.hints.iter().filter(|hint| !is_former_replica && !old.hints.contains(hint));
-        found.extend(hints.map(|hint| (What::Hinted, Some(hint.node))));
+        found.extend(hints.map(|hint| (IncidentKind::Hinted, Some(hint.node))));
         for timer in new.waits.iter().filter(|timer| timer.id == SUSPICION) {
             let pair = (node, timer.subject);
             match old.waits.iter().find(|old| old.id == SUSPICION && old.subject == timer.subject) {
@@ -245,7 +245,10 @@ impl Witness {
                     let mut accusers = new.confirmers(timer.subject).to_vec();
                     accusers.retain(|accuser| !old.confirmers(timer.subject).contains(accuser));
                     if let Some(began) = self.suspicions.get(&pair).filter(|_| !accusers.is_empty()) {
-                        found.push((What::Confirmed { accusers, timeout: timer.end - began }, Some(timer.subject)));
+                        found.push((
+                            IncidentKind::Confirmed { accusers, timeout: timer.end - began },
+                            Some(timer.subject),
+                        ));
                     }
                 }
                 Some(_) => {}
@@ -255,25 +258,29 @@ impl Witness {
             return found;
         }
         if old.incarnation.is_some() && new.incarnation > old.incarnation {
-            found.push((What::Refuted, None));
+            found.push((IncidentKind::Refuted, None));
         }
         if old.is_master && !new.is_master {
-            found.push((What::Demoted, None));
+            found.push((IncidentKind::Demoted, None));
         }
         if new.leader.is_some_and(|leader| leader != node) && new.leader != old.leader {
-            found.push((What::Followed, new.leader));
+            found.push((IncidentKind::Followed, new.leader));
         }
         found
     }
 
     /// Returns an incident if a handler has marked the sender alive, and the sender is a master or is owed a hint.
-    fn sighting(&self, world: &dyn World, from: NodeId, activity: &Activity<'_>) -> Option<What> {
+    fn sighting(&self, world: &dyn World, from: NodeId, activity: &Activity<'_>) -> Option<IncidentKind> {
         let is_sighting =
             |note| matches!(note, Note::Believes { subject, belief: Belief::Alive, .. } if subject == from);
         let (node, _) = activity.notes.iter().find(|(_, note)| is_sighting(*note))?;
         match self.question.kind {
-            QuestionKind::Service => is_master(world, from).then_some(What::ReachedMaster),
-            _ => self.nodes[node.index()].hints.iter().any(|hint| hint.node == from).then_some(What::ReachedOwner),
+            QuestionKind::Service => is_master(world, from).then_some(IncidentKind::ReachedMaster),
+            _ => self.nodes[node.index()]
+                .hints
+                .iter()
+                .any(|hint| hint.node == from)
+                .then_some(IncidentKind::ReachedOwner),
         }
     }
 
@@ -328,7 +335,7 @@ impl Witness {
     }
 }
 
-impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for Witness {
+impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for ReplayMonitor {
     fn before_command(&mut self, run: &Simulation<P, O>) {
         self.prepare(run);
     }
@@ -347,23 +354,28 @@ impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for Witness {
     }
 }
 
-/// A copy of a run that a [`Witness`] can watch. It is separate from [`World`], which every layer imports.
+/// A copy of a run that a [`ReplayMonitor`] can watch. It is separate from [`World`], which every layer imports.
 pub(crate) trait Replay: World {
-    /// Starts a trace, and makes `witness` the run's monitor.
-    fn start_witnessing(&mut self, filter: Filter, witness: Witness);
+    /// Starts a trace, and makes `replay_monitor` the run's monitor.
+    fn start_monitoring(&mut self, filter: Filter, replay_monitor: ReplayMonitor);
 }
 
 impl<P: Protocol, O: Observer> Replay for Simulation<P, O> {
-    fn start_witnessing(&mut self, filter: Filter, witness: Witness) {
+    fn start_monitoring(&mut self, filter: Filter, replay_monitor: ReplayMonitor) {
         self.start_trace(filter);
-        self.set_monitor(Some(Box::new(witness)));
+        self.set_monitor(Some(Box::new(replay_monitor)));
     }
 }
 
 /// Collects the incidents from the answer record, the question's milestones and the replay, in order of time.
-pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness: Option<&Witness>) -> Vec<Incident> {
-    let handlers = |at, node| witness.into_iter().flat_map(move |witness| witness.handlers_at(at, node));
-    let mut incidents = witness.map(|witness| witness.incidents.clone()).unwrap_or_default();
+pub(super) fn collect(
+    question: &ActionQuestion,
+    record: &AnswerRecord,
+    replay_monitor: Option<&ReplayMonitor>,
+) -> Vec<Incident> {
+    let handlers =
+        |at, node| replay_monitor.into_iter().flat_map(move |replay_monitor| replay_monitor.handlers_at(at, node));
+    let mut incidents = replay_monitor.map(|replay_monitor| replay_monitor.incidents.clone()).unwrap_or_default();
     for step in &question.steps {
         let handler = handlers(step.at, step.node).find(|handler| handler.has_notes);
         let change = record.changes.iter().find(|change| (change.at, change.node) == (step.at, step.node));
@@ -376,7 +388,7 @@ pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness:
         incidents.push(Incident {
             at: step.at,
             node: step.node,
-            what: What::Milestone(step.id),
+            what: IncidentKind::Milestone(step.id),
             subject: Some(step.peer),
             belief: match step.id {
                 StepId::Suspected => Some(Belief::Suspect),
@@ -396,7 +408,7 @@ pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness:
         incidents.push(Incident {
             at: change.at,
             node: change.node,
-            what: What::Answer { old, new: change.answer },
+            what: IncidentKind::Answer { old, new: change.answer },
             subject: change.subject,
             belief: change.belief,
             trigger: Some(change.trigger.clone()),

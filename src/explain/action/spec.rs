@@ -1,6 +1,6 @@
 //! A question as its command raised it, and when it supersedes an earlier one.
 
-use crate::explain::model::topic::Topic;
+use crate::explain::model::goal::Goal;
 #[cfg(doc)]
 use crate::explain::output::ActionQuestion;
 use crate::explain::output::{
@@ -13,15 +13,15 @@ use std::ops::Range;
 
 /// What to track after a command: the action, the nodes that it affected, and the condition to wait for.
 #[derive(Clone)]
-pub(crate) struct Raised {
+pub(crate) struct QuestionSpec {
     /// How many commands had run, including the one that raised the question.
-    pub acted: usize,
+    pub executed: usize,
     pub start: Instant,
     pub action: Action,
     pub subjects: Vec<NodeId>,
-    pub topic: Topic,
-    /// The command's own writes, if a merge rule makes `topic` cover those of other writers too.
-    pub own_writes: Option<Topic>,
+    pub goal: Goal,
+    /// The command's own writes, if a merge rule makes `goal` cover those of other writers too.
+    pub own_writes: Option<Goal>,
     /// The earliest time at which the action can count as complete, such as the end of a rolling restart.
     pub earliest_end: Instant,
     pub link: Option<QuestionLink>,
@@ -47,30 +47,30 @@ pub(crate) struct Series {
     pub(super) other_outage: Option<QuestionStep>,
 }
 
-impl Raised {
-    /// Returns a key that identifies the question. A replayed write has no command, so `acted` alone is not unique.
+impl QuestionSpec {
+    /// Returns a key that identifies the question. A replayed write has no command, so `executed` alone is not unique.
     pub fn key(&self) -> (usize, Instant) {
-        (self.acted, self.start)
+        (self.executed, self.start)
     }
 
     /// Returns the index of the question's command as a range, which is empty before the first command.
     pub fn command(&self) -> Range<usize> {
-        self.acted.saturating_sub(1)..self.acted
+        self.executed.saturating_sub(1)..self.executed
     }
 
     pub fn is_about_outage(&self) -> bool {
-        matches!(self.topic, Topic::Service(_) | Topic::Leader)
+        matches!(self.goal, Goal::Service(_) | Goal::Leader)
     }
 }
 
-pub(crate) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
-    let (acted, start) = (world.acted(), world.now());
-    Raised {
-        acted,
+pub(crate) fn spec(world: &dyn World, action: Action, subjects: Vec<NodeId>, goal: Goal) -> QuestionSpec {
+    let (executed, start) = (world.executed(), world.now());
+    QuestionSpec {
+        executed,
         start,
         action,
         subjects,
-        topic,
+        goal,
         own_writes: None,
         earliest_end: Instant::ZERO,
         link: None,
@@ -99,14 +99,14 @@ pub(crate) fn is_about_network(action: Action) -> bool {
 }
 
 /// Returns whether a new question supersedes an old one, because it asks the same or undoes the old one's action.
-pub(crate) fn ends(new: &Raised, old: &Raised) -> bool {
+pub(crate) fn ends(new: &QuestionSpec, old: &QuestionSpec) -> bool {
     let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
     // A spreading update must stay on display after a second kill, so the second kill replaces the first.
     new.interrupts && old.action == Action::Kill
-        || new.topic.replaces(&old.topic)
+        || new.goal.replaces(&old.goal)
         || is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
         || new.action != Action::Heal
             && is_about_network(new.action)
-            && matches!(old.topic, Topic::Back(_) | Topic::Members)
+            && matches!(old.goal, Goal::Back(_) | Goal::Members)
         || is_about_network(new.action) && is_about_network(old.action)
 }

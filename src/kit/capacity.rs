@@ -11,9 +11,8 @@ const STEP: usize = 27;
 const DOUBLING_LIMIT: usize = 512;
 
 /// Reserves capacity for one more entry. A short list doubles, and a long one grows by a quarter.
-#[doc(alias = "reserve")]
 #[inline]
-pub fn make_room<T>(list: &mut Vec<T>) {
+pub fn reserve_one<T>(list: &mut Vec<T>) {
     if list.len() == list.capacity() {
         list.reserve_exact(spare_capacity(list.len()));
     }
@@ -28,9 +27,8 @@ pub(crate) fn spare_capacity(len: usize) -> usize {
 }
 
 /// Shrinks a list that is more than half empty, unless it is small. An empty list frees all its memory.
-#[doc(alias = "shrink")]
 #[inline]
-pub fn give_back<T>(list: &mut Vec<T>) {
+pub fn shrink<T>(list: &mut Vec<T>) {
     if list.is_empty() || list.len().max(STEP) < list.capacity().div_ceil(2) {
         list.shrink_to(list.len() + list.len() / 4);
     }
@@ -44,13 +42,13 @@ mod tests {
     fn capacity_stays_close_to_length() {
         let mut list = Vec::new();
         for entry in 0..1_000 {
-            make_room(&mut list);
+            reserve_one(&mut list);
             list.push(entry);
             let unused = if list.len() < DOUBLING_LIMIT { list.len().max(32) } else { list.len() / 4 };
             assert!(list.capacity() <= list.len() + unused);
         }
         while list.pop().is_some() {
-            give_back(&mut list);
+            shrink(&mut list);
             assert!(list.capacity() <= 2 * list.len().max(STEP));
         }
         assert_eq!(list.capacity(), 0);

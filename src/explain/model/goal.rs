@@ -7,7 +7,7 @@ use crate::sim::query::World;
 
 /// The condition to check at each node after an action, such as having an update. Lists of nodes are sorted.
 #[derive(Clone, PartialEq)]
-pub(crate) enum Topic {
+pub(crate) enum Goal {
     /// Who has these updates? The list is empty if nothing has been written.
     Updates(Vec<Update>),
     /// The update that a paused node was told to write. Once the node resumes, `position` is its index among all
@@ -32,7 +32,7 @@ pub(crate) enum Topic {
     Write(Write),
 }
 
-impl Topic {
+impl Goal {
     pub fn kind(&self) -> QuestionKind {
         match self {
             Self::Updates(_) | Self::Held { .. } => QuestionKind::Update,
@@ -52,7 +52,7 @@ impl Topic {
         if let Self::Write(write) = self { Some(&write.key) } else { None }
     }
 
-    /// Returns whether tracking this topic makes it redundant to keep tracking `other`.
+    /// Returns whether tracking this goal makes it redundant to keep tracking `other`.
     pub fn replaces(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Write(_), Self::Write(_)) => self.key() == other.key(),

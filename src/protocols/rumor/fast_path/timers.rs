@@ -12,7 +12,7 @@ use crate::dice::{self, Dice, Purpose};
 use crate::fingerprint::Fingerprint;
 use crate::kit::repair::Direction;
 use crate::knob::Latency;
-use crate::protocol::{Course, MAX_PEERS, NodeId, Protocol, Sprint, Sprinted, Update};
+use crate::protocol::{FastPath, FastPathResult, MAX_PEERS, NodeId, Protocol, RunLimits, Update};
 use crate::settings::{MAX_NODES, Settings};
 use crate::time::{Duration, Instant};
 
@@ -266,8 +266,8 @@ struct Count {
     last: u64,
 }
 
-impl Sprint for Timers {
-    fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted {
+impl FastPath for Timers {
+    fn run(&mut self, seed: u32, writer: NodeId, course: RunLimits) -> FastPathResult {
         self.begin(seed, writer);
         let (mut count, mut end) = (Count::default(), course.latest.micros());
         // Timers due at time zero fire before the update is written.
@@ -278,7 +278,7 @@ impl Sprint for Timers {
             self.saturate(slot, end, &mut count);
         }
         let Count { turns, sent, lost, delivered, heard, delays, last } = count;
-        Sprinted {
+        FastPathResult {
             update: Update { subject: writer, version: 1 },
             at: Instant::from_micros(end),
             events: turns + delivered,

@@ -11,7 +11,7 @@ pub enum State {
     /// Failed a probe, but may still refute the suspicion.
     Suspect,
     /// A suspect that needs no further confirmations. memberlist tracks this in the suspicion timer, not as a state.
-    Condemned,
+    DeclaredDead,
     /// Declared dead.
     Dead,
     /// Left gracefully.
@@ -23,13 +23,12 @@ pub enum State {
 /// For a suspect, it also holds the index of the suspicion. That saves a search, because half of all updates at the
 /// peak of a failure are about suspects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[doc(alias = "member state")]
-pub struct Standing {
+pub struct MemberState {
     code: u16,
     /// For a suspect, the index of its entry in this node's list of suspicions. Meaningless to other nodes, so it is
     /// not serialized.
     #[serde(skip)]
-    place: u16,
+    index: u16,
 }
 
 /// The number of low bits in the code that hold the [`State`].
@@ -37,15 +36,15 @@ const STATE_BITS: u32 = 3;
 /// The largest incarnation that fits in the code: 8,191.
 const MAX_INCARNATION: u32 = (1 << (16 - STATE_BITS)) - 1;
 
-impl Standing {
+impl MemberState {
     /// The state of a member that was never seen, or has been erased.
-    pub const UNKNOWN: Self = Self { code: 0, place: 0 };
+    pub const UNKNOWN: Self = Self { code: 0, index: 0 };
 
     /// Creates a member state. Incarnations start at 1, and are capped at 8,191.
     #[inline]
     pub fn new(state: State, incarnation: u32) -> Self {
         debug_assert!(incarnation > 0, "incarnations count from 1");
-        Self { code: (incarnation.min(MAX_INCARNATION) << STATE_BITS) as u16 | state as u16, place: 0 }
+        Self { code: (incarnation.min(MAX_INCARNATION) << STATE_BITS) as u16 | state as u16, index: 0 }
     }
 
     /// Returns the alive state at `incarnation`.
@@ -60,41 +59,41 @@ impl Standing {
         self.code
     }
 
-    /// Decodes a value returned by [`Standing::code`].
+    /// Decodes a value returned by [`MemberState::code`].
     #[inline]
     pub fn from_code(code: u16) -> Self {
-        Self { code, place: 0 }
+        Self { code, index: 0 }
     }
 
-    /// Returns this suspect's state with its suspicion index set to `place`.
-    pub fn with_place(self, place: usize) -> Self {
-        debug_assert!(self.is_suspect() && place <= 0xffff, "{self:?} at place {place}");
-        Self { place: place as u16, ..self }
+    /// Returns this suspect's state with its suspicion index set to `index`.
+    pub fn with_index(self, index: usize) -> Self {
+        debug_assert!(self.is_suspect() && index <= 0xffff, "{self:?} at place {index}");
+        Self { index: index as u16, ..self }
     }
 
     /// Returns the index of this suspect's entry in the list of suspicions.
-    pub fn place(self) -> usize {
-        usize::from(self.place)
+    pub fn index(self) -> usize {
+        usize::from(self.index)
     }
 
     /// Returns whether the update `news` overrides this state, or may confirm a suspicion. The rules are tabulated in
     /// `members.rs`.
     #[inline]
-    pub fn yields_to(self, news: Self) -> bool {
-        let (held, told) = (self.incarnation(), news.incarnation());
-        if news.state_bits() == State::Alive as u16 {
-            return told > held;
+    pub fn yields_to(self, broadcast: Self) -> bool {
+        let (held, entry) = (self.incarnation(), broadcast.incarnation());
+        if broadcast.state_bits() == State::Alive as u16 {
+            return entry > held;
         }
-        let last_to_yield = if news.is_gone() { State::Condemned } else { State::Suspect };
-        (told >= held) & (self.code != Self::UNKNOWN.code) & (self.state_bits() <= last_to_yield as u16)
+        let last_to_yield = if broadcast.is_gone() { State::DeclaredDead } else { State::Suspect };
+        (entry >= held) & (self.code != Self::UNKNOWN.code) & (self.state_bits() <= last_to_yield as u16)
     }
 
     /// A fast filter for [`yields_to`](Self::yields_to), with no false negatives and few false positives. It takes one
     /// comparison, because codes are ordered by precedence.
     #[inline]
-    pub fn may_yield_to(self, news: Self) -> bool {
-        let confirms = news.state_bits() == State::Suspect as u16;
-        news.code + u16::from(confirms) > self.code
+    pub fn may_yield_to(self, broadcast: Self) -> bool {
+        let confirms = broadcast.state_bits() == State::Suspect as u16;
+        broadcast.code + u16::from(confirms) > self.code
     }
 
     /// Returns the state, or `None` if the member is unknown.
@@ -106,7 +105,7 @@ impl Standing {
         Some(match self.state_bits() {
             0 => State::Alive,
             1 => State::Suspect,
-            2 => State::Condemned,
+            2 => State::DeclaredDead,
             3 => State::Dead,
             _ => State::Left,
         })
@@ -132,7 +131,7 @@ impl Standing {
     /// Returns whether the member is a suspect.
     #[inline]
     pub fn is_suspect(self) -> bool {
-        (State::Suspect as u16..=State::Condemned as u16).contains(&self.state_bits())
+        (State::Suspect as u16..=State::DeclaredDead as u16).contains(&self.state_bits())
     }
 
     /// Returns whether the member is dead or has left.
@@ -156,16 +155,16 @@ impl Standing {
     }
 }
 
-impl From<Standing> for Belief {
+impl From<MemberState> for Belief {
     #[inline]
-    fn from(standing: Standing) -> Self {
-        standing.belief()
+    fn from(member_state: MemberState) -> Self {
+        member_state.belief()
     }
 }
 
-impl From<Standing> for u32 {
-    fn from(standing: Standing) -> Self {
-        Self::from(standing.code) << 16 | Self::from(standing.place)
+impl From<MemberState> for u32 {
+    fn from(member_state: MemberState) -> Self {
+        Self::from(member_state.code) << 16 | Self::from(member_state.index)
     }
 }
 
@@ -178,12 +177,12 @@ mod tests {
         let each = |states: &'static [State]| {
             [1, 2, 3, MAX_INCARNATION]
                 .into_iter()
-                .flat_map(|number| states.iter().map(move |state| Standing::new(*state, number)))
+                .flat_map(|number| states.iter().map(move |state| MemberState::new(*state, number)))
         };
-        let held = each(&[State::Alive, State::Suspect, State::Condemned, State::Dead, State::Left]);
-        for held in held.chain([Standing::UNKNOWN]) {
-            for news in each(&[State::Alive, State::Suspect, State::Dead, State::Left]) {
-                assert!(held.may_yield_to(news) || !held.yields_to(news), "{held:?} {news:?}");
+        let held = each(&[State::Alive, State::Suspect, State::DeclaredDead, State::Dead, State::Left]);
+        for held in held.chain([MemberState::UNKNOWN]) {
+            for broadcast in each(&[State::Alive, State::Suspect, State::Dead, State::Left]) {
+                assert!(held.may_yield_to(broadcast) || !held.yields_to(broadcast), "{held:?} {broadcast:?}");
             }
         }
     }
@@ -200,9 +199,9 @@ mod tests {
             (Suspect, Alive, [false, false, true]),
             (Suspect, Suspect, [false, true, true]),
             (Suspect, Dead, [false, true, true]),
-            (Condemned, Alive, [false, false, true]),
-            (Condemned, Suspect, [false, false, false]),
-            (Condemned, Dead, [false, true, true]),
+            (DeclaredDead, Alive, [false, false, true]),
+            (DeclaredDead, Suspect, [false, false, false]),
+            (DeclaredDead, Dead, [false, true, true]),
             (Dead, Alive, [false, false, true]),
             (Dead, Suspect, [false, false, false]),
             (Dead, Dead, [false, false, false]),
@@ -211,25 +210,25 @@ mod tests {
             (Left, Suspect, [false, false, false]),
             (Left, Dead, [false, false, false]),
         ];
-        for (held, news, counts) in table {
+        for (held, broadcast, counts) in table {
             for (incarnation, counts) in [4, 5, 6].into_iter().zip(counts) {
-                let yields = Standing::new(held, 5).yields_to(Standing::new(news, incarnation));
-                assert_eq!(yields, counts, "{held:?} at 5, {news:?} at {incarnation}");
+                let yields = MemberState::new(held, 5).yields_to(MemberState::new(broadcast, incarnation));
+                assert_eq!(yields, counts, "{held:?} at 5, {broadcast:?} at {incarnation}");
             }
         }
-        let for_unknown_member =
-            [Alive, Suspect, Dead, Left].map(|news| Standing::UNKNOWN.yields_to(Standing::new(news, 1)));
+        let for_unknown_member = [Alive, Suspect, Dead, Left]
+            .map(|broadcast| MemberState::UNKNOWN.yields_to(MemberState::new(broadcast, 1)));
         assert_eq!(for_unknown_member, [true, false, false, false]);
     }
 
     #[test]
     fn two_bytes_hold_every_state_and_incarnation() {
-        for state in [State::Alive, State::Suspect, State::Condemned, State::Dead, State::Left] {
+        for state in [State::Alive, State::Suspect, State::DeclaredDead, State::Dead, State::Left] {
             for incarnation in [1, 2, MAX_INCARNATION] {
-                let standing = Standing::new(state, incarnation);
-                assert_eq!((standing.state(), standing.incarnation()), (Some(state), incarnation));
+                let member_state = MemberState::new(state, incarnation);
+                assert_eq!((member_state.state(), member_state.incarnation()), (Some(state), incarnation));
             }
         }
-        assert_eq!((Standing::UNKNOWN.state(), Standing::UNKNOWN.incarnation()), (None, 0));
+        assert_eq!((MemberState::UNKNOWN.state(), MemberState::UNKNOWN.incarnation()), (None, 0));
     }
 }

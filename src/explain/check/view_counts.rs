@@ -15,7 +15,7 @@ use crate::sim::query::{Truth, World};
 /// the size of its own side.
 const MAX_PAIRWISE_NODES: u32 = 2_000;
 
-/// The status that a node should hold for each of the surveyed members.
+/// The status that a node should hold for each of the subjects.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Expected {
     Alive,
@@ -27,15 +27,15 @@ pub(super) enum Expected {
 
 /// Which nodes' views are checked. A node's view of itself, or of a member that it does not monitor, never is.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Audience {
-    /// All nodes except the surveyed members themselves.
+pub(super) enum Observers {
+    /// All nodes except the subjects themselves.
     Others,
     Everyone,
     /// Every node, but only for the members on other sides of the partition.
     OtherSides,
 }
 
-/// A property of a node's view, which one surveyed member (the *subject*) is enough to demonstrate.
+/// A property of a node's view, which one subject is enough to demonstrate.
 #[derive(Clone, Copy)]
 enum Evidence {
     /// The node does not hold the expected status for the subject.
@@ -47,10 +47,10 @@ enum Evidence {
 const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Doubting];
 
 #[derive(Clone)]
-pub(crate) struct Survey {
+pub(crate) struct ViewCounts {
     pub(super) expected: Expected,
-    audience: Audience,
-    /// The nodes that the survey is about, in ascending order.
+    observers: Observers,
+    /// The nodes that the counts are about, in ascending order.
     pub subjects: Vec<NodeId>,
     is_subject: Vec<bool>,
     /// Whether a node knows of a subject as soon as its ring includes it.
@@ -65,47 +65,49 @@ pub(crate) fn knows_from_ring(world: &dyn World, node: NodeId, subject: NodeId) 
         && world.membership_changes(node).ring_includes(subject) == Some(true)
 }
 
-impl Survey {
+impl ViewCounts {
     pub(super) fn new(
         world: &dyn World,
         sides: &Sides,
         expected: Expected,
-        audience: Audience,
+        observers: Observers,
         subjects: Vec<NodeId>,
     ) -> Self {
         let mut is_subject = vec![false; world.settings().nodes as usize];
         subjects.iter().for_each(|subject| is_subject[subject.index()] = true);
-        let mut survey = Self { expected, audience, subjects, is_subject, counts_rings: false, examples: Vec::new() };
-        let candidates = EVIDENCE.map(|evidence| survey.candidates(world, sides, evidence));
+        let mut view_counts =
+            Self { expected, observers, subjects, is_subject, counts_rings: false, examples: Vec::new() };
+        let candidates = EVIDENCE.map(|evidence| view_counts.candidates(world, sides, evidence));
         let ask = |node: NodeId| {
-            let is_asked = audience != Audience::Others
-                || !survey.is_subject[node.index()] && survey.subjects.iter().any(|one| world.monitors(node, *one));
+            let is_asked = observers != Observers::Others
+                || !view_counts.is_subject[node.index()]
+                    && view_counts.subjects.iter().any(|one| world.monitors(node, *one));
             let example = |evidence| {
                 let mut candidates = candidates[evidence as usize][sides.side(node)].iter().copied();
-                candidates.find(|subject| survey.shows(world, sides, evidence, node, *subject))
+                candidates.find(|subject| view_counts.shows(world, sides, evidence, node, *subject))
             };
             (is_asked && world.truth(node) != Truth::Crashed).then(|| EVIDENCE.map(example))
         };
-        survey.examples = world.nodes().map(ask).collect();
-        survey
+        view_counts.examples = world.nodes().map(ask).collect();
+        view_counts
     }
 
     /// Returns, for each side of a partition, the subjects that its nodes should check for `evidence`, judging by the
     /// cluster-wide status counts. Without a partition, there is one side.
     fn candidates(&self, world: &dyn World, sides: &Sides, evidence: Evidence) -> Vec<Vec<NodeId>> {
-        let (census, is_split) = (world.census().unwrap_or_default(), self.audience == Audience::OtherSides);
+        let (census, is_split) = (world.census().unwrap_or_default(), self.observers == Observers::OtherSides);
         let mut companions = vec![0; sides.count()];
         if is_split && world.settings().nodes > MAX_PAIRWISE_NODES {
             self.subjects.iter().for_each(|node| companions[sides.side(*node)] += 1);
         }
         let is_candidate = |subject: &NodeId| {
-            let Some(opinion) = census.opinions().get(subject.index()) else { return true };
-            let members = opinion.of(Belief::Alive) + opinion.of(Belief::Suspect);
+            let Some(status_counts) = census.by_member().get(subject.index()) else { return true };
+            let members = status_counts.of(Belief::Alive) + status_counts.of(Belief::Suspect);
             match (self.expected, evidence) {
                 (Expected::Removed, _) => true,
                 (Expected::Gone, Evidence::Wrong) => members != companions[sides.side(*subject)],
                 (Expected::Alive, Evidence::Doubting) => members < world.tally().up,
-                _ => opinion.of(Belief::Alive) < world.tally().up,
+                _ => status_counts.of(Belief::Alive) < world.tally().up,
             }
         };
         let all: Vec<_> = self.subjects.iter().copied().filter(is_candidate).collect();
@@ -114,7 +116,7 @@ impl Survey {
     }
 
     fn concerns(&self, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
-        node != subject && (self.audience != Audience::OtherSides || sides.side(node) != sides.side(subject))
+        node != subject && (self.observers != Observers::OtherSides || sides.side(node) != sides.side(subject))
     }
 
     fn fits(&self, evidence: Evidence, belief: Belief) -> bool {
@@ -137,7 +139,7 @@ impl Survey {
         self.shows(world, sides, Evidence::Wrong, node, subject)
     }
 
-    /// Returns one surveyed member for which `node` holds the wrong status.
+    /// Returns one subject for which `node` holds the wrong status.
     pub fn mistake(&self, node: NodeId) -> Option<NodeId> {
         self.examples[node.index()]?[Evidence::Wrong as usize]
     }
@@ -151,7 +153,7 @@ impl Survey {
         }
     }
 
-    /// Makes the survey count the nodes that have the new ring, if a join spreads with the ring.
+    /// Counts the nodes that have the new ring, if a join spreads with the ring.
     pub fn follow_join(&mut self, world: &dyn World, sides: &Sides) {
         self.counts_rings =
             self.subjects.iter().any(|subject| world.membership_changes(*subject).ring_includes(*subject).is_some());

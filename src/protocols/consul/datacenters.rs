@@ -20,7 +20,7 @@ pub enum Pool {
 
 /// The layout of the datacenters: the range of nodes in each, and the range of its servers in the WAN pool.
 #[derive(Clone, Debug)]
-pub struct Datacentres {
+pub struct Datacenters {
     nodes: u32,
     /// The number of nodes that are running at the start.
     present: u32,
@@ -30,7 +30,7 @@ pub struct Datacentres {
     first_server: Vec<u32>,
 }
 
-impl Datacentres {
+impl Datacenters {
     /// Builds the layout from the `zones` and `servers` settings. In a small cluster, some datacenters may be empty.
     pub fn new(settings: &Settings) -> Self {
         let (nodes, zones) = (u64::from(settings.nodes), u64::from(settings.int("zones")));
@@ -60,20 +60,20 @@ impl Datacentres {
     }
 
     /// Returns all nodes of a datacenter.
-    pub fn nodes(&self, centre: usize) -> impl ExactSizeIterator<Item = NodeId> + use<> {
-        (self.first[centre]..self.first[centre + 1]).map(|index| NodeId::at(index as usize))
+    pub fn nodes(&self, datacenter: usize) -> impl ExactSizeIterator<Item = NodeId> + use<> {
+        (self.first[datacenter]..self.first[datacenter + 1]).map(|index| NodeId::at(index as usize))
     }
 
     /// Returns the nodes of a datacenter that are running at the start.
-    pub fn present(&self, centre: usize) -> impl Iterator<Item = NodeId> + use<> {
+    pub fn present(&self, datacenter: usize) -> impl Iterator<Item = NodeId> + use<> {
         let present = self.present;
-        self.nodes(centre).filter(move |node| node.number() <= present)
+        self.nodes(datacenter).filter(move |node| node.number() <= present)
     }
 
     /// Returns the servers of a datacenter.
-    pub fn servers(&self, centre: usize) -> impl Iterator<Item = NodeId> + use<> {
-        let servers = self.first_server[centre + 1] - self.first_server[centre];
-        self.nodes(centre).take(servers as usize)
+    pub fn servers(&self, datacenter: usize) -> impl Iterator<Item = NodeId> + use<> {
+        let servers = self.first_server[datacenter + 1] - self.first_server[datacenter];
+        self.nodes(datacenter).take(servers as usize)
     }
 
     /// Returns whether `node` is a server.
@@ -88,25 +88,25 @@ impl Datacentres {
 
     /// Returns the ID of `node` within the WAN pool, or `None` if it is not a server.
     pub fn wan_local(&self, node: NodeId) -> Option<NodeId> {
-        let centre = self.of(node);
-        let (first, end) = (self.first_server[centre], self.first_server[centre + 1]);
+        let datacenter = self.of(node);
+        let (first, end) = (self.first_server[datacenter], self.first_server[datacenter + 1]);
         Some(first + self.local(node).number()).filter(|number| *number <= end).map(NodeId::new)
     }
 
     fn wan_global(&self, local: NodeId) -> NodeId {
-        let centre = self.first_server.partition_point(|first| *first < local.number()) - 1;
-        NodeId::new(self.first[centre] + local.number() - self.first_server[centre])
+        let datacenter = self.first_server.partition_point(|first| *first < local.number()) - 1;
+        NodeId::new(self.first[datacenter] + local.number() - self.first_server[datacenter])
     }
 
     /// Returns the settings for a datacenter's LAN pool.
-    pub fn lan_settings(&self, settings: &Settings, centre: usize) -> Result<Settings, Problem> {
-        pool(settings, self.nodes(centre).count(), self.present(centre).count())
+    pub fn lan_settings(&self, settings: &Settings, datacenter: usize) -> Result<Settings, Problem> {
+        pool(settings, self.nodes(datacenter).count(), self.present(datacenter).count())
     }
 
     /// Returns the settings for the WAN pool, whose timing is independent of the LAN pools' (`agent/consul/config.go:
     /// SerfWANConfig`).
     pub fn wan_settings(&self, settings: &Settings) -> Result<Settings, Problem> {
-        let servers = || (0..self.count()).flat_map(|centre| self.servers(centre));
+        let servers = || (0..self.count()).flat_map(|datacenter| self.servers(datacenter));
         let present = servers().filter(|server| server.number() <= self.present).count();
         let mut settings = pool(&settings.with_added(0), servers().count(), present)?;
         settings.set("profile", "wan")?;
@@ -132,17 +132,17 @@ impl Consul {
     /// Returns the ID of `node` within `me`'s LAN or WAN pool, or `None` unless both are in that pool.
     pub(super) fn local(&self, pool: Pool, me: NodeId, node: NodeId) -> Option<NodeId> {
         match pool {
-            Pool::Lan if self.centres.of(me) == self.centres.of(node) => Some(self.centres.local(node)),
+            Pool::Lan if self.datacenters.of(me) == self.datacenters.of(node) => Some(self.datacenters.local(node)),
             Pool::Lan => None,
-            Pool::Wan => self.centres.wan_local(me).and_then(|_| self.centres.wan_local(node)),
+            Pool::Wan => self.datacenters.wan_local(me).and_then(|_| self.datacenters.wan_local(node)),
         }
     }
 
     /// Converts an ID within `me`'s LAN or WAN pool to a cluster-wide node ID.
     pub(super) fn global(&self, pool: Pool, me: NodeId, local: NodeId) -> NodeId {
         match pool {
-            Pool::Lan => NodeId::new(self.centres.first[self.centres.of(me)] + local.number()),
-            Pool::Wan => self.centres.wan_global(local),
+            Pool::Lan => NodeId::new(self.datacenters.first[self.datacenters.of(me)] + local.number()),
+            Pool::Wan => self.datacenters.wan_global(local),
         }
     }
 }

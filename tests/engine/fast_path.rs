@@ -1,12 +1,12 @@
 //! The fast paths give exactly the general engine's results. They are a protocol's specialized loop for simple runs
-//! (`Sprint`), and counting redundant messages without delivering them.
+//! (`FastPath`), and counting redundant messages without delivering them.
 
 use gossip_workshop::engine::frame::Frame;
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::lab::{Plan, drive};
 use gossip_workshop::observe::recorder::Recorder;
-use gossip_workshop::observe::{Bare, Tally};
-use gossip_workshop::protocol::{Course, NodeId, Protocol};
+use gossip_workshop::observe::{NoopObserver, Tally};
+use gossip_workshop::protocol::{NodeId, Protocol, RunLimits};
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
@@ -32,26 +32,26 @@ fn compare(nodes: u32, seed: u32, knobs: &[(&str, &str)], until: Until) {
     let (settings, commands) = prepare::<Rumor>(&setup(nodes, seed, writer, knobs)).expect("a plain run");
     let cap = Duration::from_secs(100);
     let plan = Plan { until: Some(until), cap: Some(cap), ..Plan::default() };
-    let mut general = Simulation::<Rumor, Bare>::new(settings.clone(), commands).expect("a plain run");
+    let mut general = Simulation::<Rumor, NoopObserver>::new(settings.clone(), commands).expect("a plain run");
     drive(&mut general, plan);
 
-    let mut sprint = Rumor::sprint(&settings).expect("the sprint knows this run");
+    let mut fast_path = Rumor::fast_path(&settings).expect("the fast path covers this run");
     let course = match until {
-        Until::Time(latest) => Course { latest, ends_when_all_know: false },
-        _ => Course { latest: Instant::ZERO + cap, ends_when_all_know: true },
+        Until::Time(latest) => RunLimits { latest, ends_when_all_know: false },
+        _ => RunLimits { latest: Instant::ZERO + cap, ends_when_all_know: true },
     };
     // Run another seed first, to check that no state carries over.
-    sprint.run(99, NodeId::new(2), course);
-    let total = sprint.run(seed, NodeId::new(writer), course);
+    fast_path.run(99, NodeId::new(2), course);
+    let total = fast_path.run(seed, NodeId::new(writer), course);
     let mut tally = Tally::new(nodes);
-    tally.take_sprint(&total);
+    tally.add_fast_path_result(&total);
     assert_eq!(&tally, general.tally(), "{case}");
     assert_eq!(total.at, general.now(), "{case}");
 
     let mut hasher = Fingerprint::default();
     hasher.add(total.at.micros());
     tally.fingerprint(&mut hasher);
-    sprint.fingerprint(&mut hasher);
+    fast_path.fingerprint(&mut hasher);
     assert_eq!(hasher.value(), general.digest(), "{case}");
 }
 
@@ -116,7 +116,7 @@ fn unsupported_settings_disable_the_fast_path() {
             let mut setup = setup(10, 1, 1, &[("clock", clock)]);
             setup.knobs.insert((*name).into(), (*value).into());
             let (settings, _) = prepare::<Rumor>(&setup).expect("a run");
-            assert!(Rumor::sprint(&settings).is_none(), "{clock}: {name} {value}");
+            assert!(Rumor::fast_path(&settings).is_none(), "{clock}: {name} {value}");
         }
     }
 }

@@ -5,10 +5,9 @@ use crate::fingerprint::Fingerprint;
 use crate::time::{Duration, Instant};
 
 /// A protocol's fast path for sweeps over runs that spread a single update. It reuses its buffers between runs.
-#[doc(alias = "fast path")]
-pub trait Sprint {
+pub trait FastPath {
     /// Simulates a run in which `writer` writes one update at time zero, until `course` says to stop.
-    fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted;
+    fn run(&mut self, seed: u32, writer: NodeId, course: RunLimits) -> FastPathResult;
 
     /// Hashes every node of the last run into a digest, exactly as the general simulator would.
     fn fingerprint(&self, hasher: &mut Fingerprint);
@@ -16,8 +15,7 @@ pub trait Sprint {
 
 /// The stop conditions of a fast-path run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(alias = "run limits")]
-pub struct Course {
+pub struct RunLimits {
     /// The time limit.
     pub latest: Instant,
     /// Whether to stop early, at the end of the microsecond in which the last node gets the update.
@@ -27,8 +25,7 @@ pub struct Course {
 /// The result of a fast-path run: its end time and counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[allow(missing_docs)] // The undocumented fields mirror the counters in `observe::Tally`.
-#[doc(alias = "fast path result")]
-pub struct Sprinted {
+pub struct FastPathResult {
     pub update: Update,
     /// When the run ended.
     pub at: Instant,

@@ -1,4 +1,4 @@
-//! The result of checking a topic at every node.
+//! The result of checking a goal at every node.
 
 use super::sides::Sides;
 use crate::explain::output::{
@@ -11,16 +11,16 @@ use crate::sim::query::{Truth, World};
 
 /// Whether the cluster has reached the tracked condition, and if not, what it waits for or why it never will.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Outlook {
+pub(crate) enum Convergence {
     Answered,
     Waiting(Waiting),
     Never(Reason),
 }
 
-/// The result of checking a [`Topic`](super::topic::Topic) at every node at one moment, such as which nodes have an
+/// The result of checking a [`Goal`](super::goal::Goal) at every node at one moment, such as which nodes have an
 /// update.
 #[derive(Clone)]
-pub(crate) struct Poll {
+pub(crate) struct Evaluation {
     pub answers: Vec<NodeAnswer>,
     pub yes: u32,
     pub doubt: u32,
@@ -32,12 +32,12 @@ pub(crate) struct Poll {
     pub is_removal: bool,
     pub writes: Vec<StoreWrite>,
     pub average: Option<f64>,
-    pub outlook: Outlook,
+    pub convergence: Convergence,
     pub outcome: Option<QuestionOutcome>,
     pub unwatched: Vec<NodeId>,
 }
 
-impl Outlook {
+impl Convergence {
     /// Returns what the cluster is waiting for when none of the relevant nodes is running.
     pub fn without_nodes(world: &dyn World) -> Self {
         match world.tally().up {
@@ -59,7 +59,7 @@ impl Outlook {
     }
 }
 
-impl Poll {
+impl Evaluation {
     pub fn empty() -> Self {
         Self {
             answers: Vec::new(),
@@ -72,21 +72,21 @@ impl Poll {
             is_removal: false,
             writes: Vec::new(),
             average: None,
-            outlook: Outlook::Answered,
+            convergence: Convergence::Answered,
             outcome: None,
             unwatched: Vec::new(),
         }
     }
 
     /// Calls `ask` for every node that has not crashed, and counts the results. Unless all are `Yes`, the caller must
-    /// set the `outlook`.
+    /// set the `convergence`.
     pub fn new(world: &dyn World, sides: &Sides, ask: &mut dyn FnMut(NodeId) -> NodeAnswer) -> Self {
         let answers = vec![NodeAnswer::Down; world.settings().nodes as usize];
-        let mut poll = Self { answers, sides: vec![QuestionSide::default(); sides.count()], ..Self::empty() };
+        let mut evaluation = Self { answers, sides: vec![QuestionSide::default(); sides.count()], ..Self::empty() };
         for node in world.nodes().filter(|node| world.truth(*node) != Truth::Crashed) {
-            poll.set(sides, node, ask(node));
+            evaluation.set(sides, node, ask(node));
         }
-        poll.unanimous(world)
+        evaluation.unanimous(world)
     }
 
     /// Sets the result for `node`, and updates the counts.
@@ -105,14 +105,17 @@ impl Poll {
 
     /// Marks the tracked condition as reached, unless there was no node to check.
     pub fn unanimous(self, world: &dyn World) -> Self {
-        Self { outlook: if self.total == 0 { Outlook::without_nodes(world) } else { Outlook::Answered }, ..self }
+        Self {
+            convergence: if self.total == 0 { Convergence::without_nodes(world) } else { Convergence::Answered },
+            ..self
+        }
     }
 
-    pub fn pending(self, outlook: Outlook) -> Self {
-        Self { outlook, ..self }
+    pub fn pending(self, convergence: Convergence) -> Self {
+        Self { convergence, ..self }
     }
 
-    /// Converts the poll to a report. The caller fills in the action and the times.
+    /// Converts the evaluation to a report. The caller fills in the action and the times.
     pub fn into_report(self, sides: &Sides) -> ActionQuestion {
         ActionQuestion {
             id: 0,
@@ -149,9 +152,9 @@ impl Poll {
             leaderless: Vec::new(),
             outcome: self.outcome,
             unwatched: self.unwatched,
-            state: self.outlook.state(),
-            reason: if let Outlook::Never(reason) = self.outlook { Some(reason) } else { None },
-            waiting: if let Outlook::Waiting(waiting) = self.outlook { Some(waiting) } else { None },
+            state: self.convergence.state(),
+            reason: if let Convergence::Never(reason) = self.convergence { Some(reason) } else { None },
+            waiting: if let Convergence::Waiting(waiting) = self.convergence { Some(waiting) } else { None },
             answers: self.answers,
             yes: self.yes,
             doubt: self.doubt,
@@ -165,13 +168,13 @@ impl Poll {
         }
     }
 
-    pub fn dissents(&self, node: NodeId) -> bool {
+    pub fn is_lagging(&self, node: NodeId) -> bool {
         matches!(self.answers[node.index()], NodeAnswer::No | NodeAnswer::Doubt)
     }
 
     /// Returns the nodes that should have the tracked update or belief, but do not yet.
-    pub fn dissenters(&self) -> impl DoubleEndedIterator<Item = NodeId> + Clone + '_ {
-        (0..self.answers.len()).map(NodeId::at).filter(|node| self.dissents(*node))
+    pub fn lagging_nodes(&self) -> impl DoubleEndedIterator<Item = NodeId> + Clone + '_ {
+        (0..self.answers.len()).map(NodeId::at).filter(|node| self.is_lagging(*node))
     }
 }
 

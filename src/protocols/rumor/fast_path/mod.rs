@@ -8,7 +8,7 @@ mod rounds;
 mod timers;
 
 use super::Rumor;
-use crate::protocol::Sprint;
+use crate::protocol::FastPath;
 use crate::settings::Settings;
 use crate::topology::Shape;
 
@@ -17,7 +17,7 @@ use crate::topology::Shape;
 const ALLOWED_SETTINGS: [&str; 8] = ["clock", "fanout", "interval", "latency", "loss", "mode", "value-bytes", "zones"];
 
 /// Returns the fast path for these settings, or `None` if none applies.
-pub(super) fn of(rumor: Rumor, settings: &Settings) -> Option<Box<dyn Sprint>> {
+pub(super) fn of(rumor: Rumor, settings: &Settings) -> Option<Box<dyn FastPath>> {
     let plain = settings.shape == Shape::Mesh
         && settings.nodes > 2
         && settings.changed().all(|(name, _)| ALLOWED_SETTINGS.contains(&name));
@@ -28,6 +28,6 @@ pub(super) fn of(rumor: Rumor, settings: &Settings) -> Option<Box<dyn Sprint>> {
     }
 }
 
-fn boxed(sprint: impl Sprint + 'static) -> Box<dyn Sprint> {
-    Box::new(sprint)
+fn boxed(fast_path: impl FastPath + 'static) -> Box<dyn FastPath> {
+    Box::new(fast_path)
 }

@@ -6,7 +6,7 @@ use super::super::Rumor;
 use crate::dice::{self, Dice, GAMMA, Purpose, mix, scale};
 use crate::fingerprint::Fingerprint;
 use crate::kit::repair::Direction;
-use crate::protocol::{Course, NodeId, Protocol, Sprint, Sprinted, Update};
+use crate::protocol::{FastPath, FastPathResult, NodeId, Protocol, RunLimits, Update};
 use crate::settings::Settings;
 use crate::time::Instant;
 
@@ -88,10 +88,10 @@ impl Rounds {
         let mut count = Count { knew: senders as u64, ..Count::default() };
         for learned in 0..self.begins.len() - 1 {
             let draws = (self.rounds - learned as u64).wrapping_mul(GAMMA);
-            for place in self.begins[learned]..self.begins[learned + 1] {
-                let bits = mix(self.starts[place].wrapping_add(draws)) >> 32;
+            for index in self.begins[learned]..self.begins[learned + 1] {
+                let bits = mix(self.starts[index].wrapping_add(draws)) >> 32;
                 let pick = scale(bits, others);
-                let target = pick + u32::from(pick >= self.informed[place]);
+                let target = pick + u32::from(pick >= self.informed[index]);
                 let word = &mut self.words[target as usize >> 5];
                 let known = *word >> (target & 31);
                 *word |= 1 << (32 + (target & 31));
@@ -102,8 +102,8 @@ impl Rounds {
             }
         }
         count.both_knew = count.target_knew;
-        for place in senders..end {
-            self.starts[place] = self.start_of(self.informed[place]);
+        for index in senders..end {
+            self.starts[index] = self.start_of(self.informed[index]);
         }
         self.begins.push(end);
         count
@@ -115,9 +115,9 @@ impl Rounds {
         let draws = self.rounds.wrapping_mul(GAMMA);
         let tells = u64::from(self.rumor.mode == Direction::PushPull);
         let mut count = Count::default();
-        for place in 0..self.words.len() {
-            let base = place as u32 * 32;
-            let knew = self.words[place];
+        for index in 0..self.words.len() {
+            let base = index as u32 * 32;
+            let knew = self.words[index];
             let mut heard = 0;
             for bit in 0..(self.nodes - base).min(32) {
                 let caller = base + bit;
@@ -132,7 +132,7 @@ impl Rounds {
                 count.target_knew += target_knew;
                 count.both_knew += caller_knew & target_knew;
             }
-            self.words[place] |= heard << 32;
+            self.words[index] |= heard << 32;
             count.knew += u64::from((knew as u32).count_ones());
         }
         count
@@ -162,22 +162,22 @@ impl Rounds {
     }
 
     /// Adds one round to the run's totals.
-    fn add(&self, total: &mut Sprinted, count: &Count, known: u64) {
+    fn add(&self, total: &mut FastPathResult, count: &Count, known: u64) {
         let Count { knew, target_knew, both_knew } = *count;
         let contacts = if self.rumor.mode == Direction::Push { knew } else { u64::from(self.nodes) };
-        let told = if self.rumor.mode == Direction::Pull { 0 } else { knew };
+        let entry = if self.rumor.mode == Direction::Pull { 0 } else { knew };
         let replies = if self.rumor.mode == Direction::Push { 0 } else { target_knew };
-        let needed_told = told - if told > 0 { both_knew } else { 0 };
+        let needed_told = entry - if entry > 0 { both_knew } else { 0 };
         let needed = needed_told + if replies > 0 { replies - both_knew } else { 0 };
         let now = self.now();
         let learned = known - knew;
         total.events += u64::from(self.nodes) + contacts + replies;
         total.sent += contacts + replies;
         total.delivered += contacts + replies;
-        total.telling += told + replies;
-        total.bytes += (told + replies) * self.bytes(true) + (contacts - told) * self.bytes(false);
+        total.telling += entry + replies;
+        total.bytes += (entry + replies) * self.bytes(true) + (contacts - entry) * self.bytes(false);
         total.useful += needed;
-        total.redundant += told + replies - needed;
+        total.redundant += entry + replies - needed;
         total.needed += needed;
         total.needed_sum = total.needed_sum + now.since(Instant::ZERO) * needed;
         total.heard += learned;
@@ -188,10 +188,11 @@ impl Rounds {
     }
 }
 
-impl Sprint for Rounds {
-    fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted {
+impl FastPath for Rounds {
+    fn run(&mut self, seed: u32, writer: NodeId, course: RunLimits) -> FastPathResult {
         self.begin(seed, writer);
-        let mut total = Sprinted { update: Update { subject: writer, version: 1 }, knowing: 1, ..Sprinted::default() };
+        let mut total =
+            FastPathResult { update: Update { subject: writer, version: 1 }, knowing: 1, ..FastPathResult::default() };
         let max_rounds = course.latest.micros() / self.rumor.interval.micros();
         let nodes = u64::from(self.nodes);
         let goes_on = |knowing| knowing < nodes || !course.ends_when_all_know;
