@@ -22,6 +22,14 @@ test('a cut link is drawn as cut, in every protocol', async () => {
   }
 });
 
+test('a single cut link has a cross, as on the stage', async () => {
+  const [intact, cut] = await Promise.all(
+    ['', '; at 1s cut 1 | 4'].map((fault) => topology(`protocol swim; nodes 6${fault}`)),
+  );
+  const pathsOfLink = (drawn) => drawn.all(/data-edge="1 4"(.*?)<\/g>/gs)[0].split('<path').length;
+  assert.equal(pathsOfLink(cut), pathsOfLink(intact) + 1);
+});
+
 test('a link that is cut one way points in the blocked direction, as on the stage', async () => {
   assert.deepEqual((await topology('protocol swim; nodes 6; at 1s cut 4 > 1')).marked, ['4 1 one-way']);
   const drawn = await topology('protocol swim; nodes 6; at 1s cut 1 > 4');

@@ -9,7 +9,7 @@ import { isLocked } from '../../session/allowed.js';
 import { commandedSettings } from '../../session/setup.js';
 import { isUp } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
-import { readable } from './values.js';
+import { localized, readable } from './values.js';
 
 /** @import { App } from '../../app.js' */
 /** @import { Deed, Knob } from '../../engine/types.js' */
@@ -20,8 +20,8 @@ import { readable } from './values.js';
  * @param {Knob} knob
  * @param {string} value
  */
-async function effectiveValue({ client, setup, run, protocol }, { name }, value) {
-  if (!specialZero(protocol.zeros, name, value)) return value;
+async function effectiveValue({ client, setup, run, protocol }, { name, kind }, value) {
+  if (!specialZero(protocol.zeros, name, value)) return localized(value, kind);
   const zeros = await client.ask('zeros', { ...setup, knobs: { ...setup.knobs, ...commandedSettings(run) } });
   const zero = specialZero(zeros, name, value);
   return zero ? zeroText(zero, readable) : value;

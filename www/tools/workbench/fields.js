@@ -45,7 +45,7 @@ function textInput(field, change) {
     .value=${text} placeholder=${placeholder ?? nothing} autocomplete="off" spellcheck="false"
     aria-invalid=${problem !== ''} aria-describedby="${idOf(field)}-problem" @keydown=${onKey}
     @change=${onChange}>`;
-  if (!field.steps && !['int', 'number', 'share'].includes(kind)) return input;
+  if (!field.steps && !(field.range && ['int', 'number', 'share'].includes(kind))) return input;
   const stepButton = (/** @type {number} */ direction, /** @type {string} */ sign) =>
     html`<button type="button" tabindex="-1" aria-hidden="true" @click=${() => step(direction)}
       ?disabled=${isDisabled(field) || stepped(field, direction) === null}>${sign}</button>`;

@@ -2,7 +2,7 @@
 import { placeNames } from '../../stage/layout/name-boxes.js';
 import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { translated } from '../../words/words.js';
-import { arrow, COLOR, disc, GLOW_STYLE, glow, label, legend, NARROW, pill, toward } from '../shapes.js';
+import { arrow, COLOR, cross, disc, GLOW_STYLE, glow, label, legend, NARROW, pill, toward } from '../shapes.js';
 import { FONT, textWidth } from '../text.js';
 
 /** @import { Edge, Graph } from '../reports.js' */
@@ -21,6 +21,8 @@ export const EDGE_STYLE = {
 };
 
 const MAX_MINOR_EDGES = 4;
+/** More broken links are a partition or a crash, which have marks of their own. */
+const MAX_CROSSES = 4;
 const MIN_LEGEND_WIDTH = 150;
 /** Beyond this many edges, all are straight and thin. */
 const DENSE = 60;
@@ -106,6 +108,19 @@ function drawNames({ vertices, edges, names = [] }, { centers, ...room }) {
 }
 
 /**
+ * Returns where a line's label stands. In a tree, it moves along its line, away from a crossing.
+ * @param {{ middle: Point, points: Point[] }} line
+ * @param {{ points: Point[] }[]} lines
+ * @param {Graph} graph
+ */
+function labelPlace({ middle, points }, lines, { layout }) {
+  const others = lines.flatMap((one) => (one.points === points ? [] : one.points));
+  const isClear = (/** @type {Point} */ at) =>
+    others.every(({ x, y }) => Math.abs(x - at.x) > 110 || Math.abs(y - at.y) > 40);
+  return (layout === 'tree' && [middle, points[5], points[9]].find((at) => at && isClear(at))) || middle;
+}
+
+/**
  * @param {Graph} graph
  * @param {Layout} layout
  */
@@ -120,6 +135,8 @@ export function drawNodeGraph(graph, layout) {
     return child && above ? [[child, above]] : [];
   });
   const key = messageLegend(graph, layout);
+  const hasCrosses =
+    graph.name === 'neighbors' && edges.filter(({ style }) => style === 'broken').length <= MAX_CROSSES;
   const dense = edges.length > DENSE;
   const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
   /** @type {{ ends: Point[], via: Point, middle: Point, points: Point[], text: string }[]} */
@@ -156,22 +173,18 @@ export function drawNodeGraph(graph, layout) {
       toward(from, via, radius + (edge.style === 'message' ? 12 : 0)),
       toward(to, via, radius + (head ? 3 : 0)),
     ];
+    // In the middle, a cross could also lie on other links.
+    const mark = hasCrosses && edge.style === 'broken' && toward(start, via, distance(start, via) / 2);
     return svg`<g data-edge="${edge.from} ${edge.to}" data-style=${edge.style}>
       ${edge.style === 'lit' ? glow(arrow(start, end, { color: GLOW_STYLE.fill, width: 22, via, head: false })) : nothing}
-      ${arrow(start, end, { ...style, width: style.width * thinning, via, head })}</g>`;
+      ${arrow(start, end, { ...style, width: style.width * thinning, via, head })}
+      ${mark ? cross(mark, radius / 3) : nothing}</g>`;
   });
-  /** In a tree, a label moves along its line, away from a crossing. @param {(typeof routed)[number]} line */
-  const labelPlace = ({ middle, points }) => {
-    const others = routed.flatMap((one) => (one.points === points ? [] : one.points));
-    const isClear = (/** @type {Point} */ at) =>
-      others.every(({ x, y }) => Math.abs(x - at.x) > 110 || Math.abs(y - at.y) > 40);
-    return (graph.layout === 'tree' && [middle, points[5], points[9]].find((at) => at && isClear(at))) || middle;
-  };
   return [
     lines,
     key ?? nothing,
     drawNames(graph, layout),
     graph.vertices.map((vertex) => disc(centers.get(vertex.id) ?? { x: 0, y: 0 }, radius, vertex)),
-    routed.filter(({ text }) => text).map((one) => pill(labelPlace(one), one.text, COLOR.edge)),
+    routed.filter(({ text }) => text).map((one) => pill(labelPlace(one, routed, graph), one.text, COLOR.edge)),
   ];
 }
