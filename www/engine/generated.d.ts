@@ -1,4 +1,4 @@
-// Generated from the Rust types by src/typescript.rs. Nodes count from 1, and 0 means none.
+// Generated from the Rust types by src/bindings/typescript.rs. Nodes count from 1, and 0 means none.
 
 /** What a belief is about. */
 export type About = { "node": NodeId } | { "value": NodeId } | { "state": string };
@@ -501,7 +501,7 @@ export type ClusterStage = {
   variants: Array<number>,
   /** The setup of each variant. */
   setups: Array<Setup>,
-  /** When each run ends, in the syntax of [`Until`](crate::lab::Until). */
+  /** When each run ends, in the syntax of [`Until`](crate::sim::query::Until). */
   until: string,
   /** The first seed. */
   first: number,
@@ -986,7 +986,7 @@ export type FrameColumns = {
   to: Uint32Array,
   /** Each message's index in the protocol's list of message kinds. */
   kind: Uint8Array,
-  /** Each message's [`Fate`](super::Fate), combined with the [`ended`] flags once it has been handled. */
+  /** Each message's [`Fate`](crate::observe::Fate), combined with the [`ended`] flags once it has been handled. */
   fate: Uint8Array,
   /** For each message, 1 if it carries the displayed (watched) update, and otherwise 0. */
   carries: Uint8Array,
@@ -1446,7 +1446,7 @@ export type MessageView = {
   to: number,
   /** Position in the protocol's list of message kinds. */
   kind: number,
-  /** The delivery outcome, encoded as in [`Frame::fate`](crate::observe::frame::Frame::fate). */
+  /** The delivery outcome, encoded as in [`Frame::fate`](crate::engine::frame::Frame::fate). */
   fate: number,
   /** Whether the message carries the update that the page is highlighting. */
   carries: boolean,
@@ -2558,7 +2558,7 @@ export type StoryAction = {
   /** The kind of action. `None` if the command has no matching kind, or affected no node. */
   action: QuestionAction | null,
   /**
-   * The id of the [`ActionQuestion`](crate::engine::reports::questions::ActionQuestion) that tracks the action's
+   * The id of the [`ActionQuestion`](crate::explain::ActionQuestion) that tracks the action's
    * effect.
    */
   question: number | null,
@@ -2688,7 +2688,7 @@ export type StoryLine = {
 
 /** The result of an action. */
 export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, is_refusal: boolean, is_redirected: boolean,
-  /** Whether the reply redirects the client to a node that has not answered, with no answer on its way. */
+  /** Whether the reply redirects the client to a node that its request did not reach. */
   is_dead_end: boolean,
   /** What the reply says, if the command is a service lookup. */
   lookup: LookupResult | null, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, } | { "type": "eviction", since: number, at: number, removed: number, added_back: number, total: number, is_running: boolean, };
@@ -2777,7 +2777,7 @@ export type TestResult = {
   onset: number | null,
   /** The last lines that the failing node printed. */
   printed: Array<string>,
-  /** A query for the handler call to blame in the failing run; see [`find_call`](crate::stepper::find_call). */
+  /** A query for the handler call to blame in the failing run; see [`find_call`](crate::grade::stepper::find_call). */
   call: CallQuery | null,
   /** The line of the Python error that crashed a node in the failing run. */
   error_line: number | null,
