@@ -213,7 +213,7 @@ pub fn of_registry(registry: &Registry) -> Catalog {
     let named = |&(name, label, help): &(&'static str, &'static str, &'static str)| Named { name, label, help };
     let protocols = registry.entries().iter().map(|entry| {
         let Info { messages, deeds, groups, .. } = entry.info;
-        let (messages, deeds, groups) = (messages.into(), deeds.into(), groups.into());
+        let messages = messages.into();
         describe(entry, Description { messages, deeds, groups, ring: None, trade_offs: Vec::new() })
     });
     Catalog {

@@ -1,12 +1,12 @@
-//! Reads configuration files in three stages (parse, unwrap, schema), and returns a [`Config`] or a [`Refusal`].
+//! Reads configuration files in three stages (parse, extract, schema), and returns a [`Config`] or a [`Refusal`].
 
+use super::extract::{Entry, File, Input, JSON_FLAG, Layer, Program, Tool, describe, extract, split_skipped};
 use super::messages::{self, fill, list};
 use super::parse::{Fault, Format};
 use super::renderings::renderings;
 use super::schema::{
     self, Candidate, Dependency, Identification, Matcher, Reading, Ring, SCHEMAS, Schema, Signature, Source,
 };
-use super::unwrap::{Entry, File, Input, JSON_FLAG, Layer, Program, Tool, describe, split_skipped, unwrap};
 use crate::knob::Problem;
 use crate::text::escape_controls;
 use serde::Serialize;
@@ -122,14 +122,14 @@ impl Config {
     pub(crate) fn is_recognized(file: File) -> bool {
         let signatures = schema::signatures();
         let programs: Vec<_> = signatures.iter().map(|signature| signature.program).collect();
-        let Ok(input) = unwrap(&[file], &programs) else { return false };
+        let Ok(input) = extract(&[file], &programs) else { return false };
         !Identification::new(&input, &signatures).candidates.is_empty()
     }
 
     fn read_texts(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
         let signatures = schema::signatures();
         let programs: Vec<_> = signatures.iter().map(|signature| signature.program).collect();
-        let input = unwrap(files, &programs).map_err(|message| Refusal::new(message, Vec::new()))?;
+        let input = extract(files, &programs).map_err(|message| Refusal::new(message, Vec::new()))?;
         let found = Identification::new(&input, &signatures);
         let name = product.map_or_else(|| sole_product(&found, &input), Ok)?;
         let schema =
@@ -206,7 +206,7 @@ impl Reader<'_> {
         let mut can_be_off = false;
         let sets_cluster_mode = whole.switch(CLUSTER_MODE) == Some(true);
         for rendering in renderings(files) {
-            let input = unwrap(&rendering, self.programs).map_err(|message| Refusal::new(message, Vec::new()))?;
+            let input = extract(&rendering, self.programs).map_err(|message| Refusal::new(message, Vec::new()))?;
             // A condition around the whole file only decides whether the file exists.
             if input.entries.is_empty() {
                 continue;

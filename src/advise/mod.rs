@@ -1,7 +1,7 @@
 //! The "My cluster" feature: reads a real product's configuration and predicts how that cluster handles a crash.
 //!
 //! ```text
-//! files ─ parse ─▶ trees ─ unwrap ─▶ entries ─ schema ─▶ Config ─ Study ─▶ Findings
+//! files ─ parse ─▶ trees ─ extract ─▶ entries ─ schema ─▶ Config ─ Study ─▶ Findings
 //! ```
 //!
 //! [`Config::read`] runs the reader's three stages, and returns a [`Refusal`] rather than guess. A [`Question`] adds
@@ -10,6 +10,7 @@
 //! the page and the command line get the same figures, and `gossip-lab sweep` can repeat them.
 
 mod config;
+mod extract;
 mod messages;
 mod parse;
 pub mod products;
@@ -20,11 +21,10 @@ mod schema;
 mod search;
 mod study;
 pub mod text;
-mod unwrap;
 
 pub use config::{Basis, Config, Refusal};
+pub use extract::{File, MAX_INPUT_BYTES, Tool};
 pub use question::{Change, NETWORK_PROFILES, NetworkProfile, Question};
 pub use schema::{Dependency, Ring, Source};
 pub use search::{Advice, Answer, Conclusions, Event, Found, MEASURES, Search, Stage};
 pub use study::{Figures, Findings, STUDY_METRICS, Study};
-pub use unwrap::{File, MAX_INPUT_BYTES, Tool};

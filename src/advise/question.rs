@@ -2,11 +2,11 @@
 
 use super::products::Role;
 use super::reading::{Reading, within};
-use crate::knob::{Kind, Value, parse_duration};
+use crate::knob::{Kind, Value};
 use crate::lab::with_update;
 use crate::registry;
 use crate::settings::Setup;
-use crate::time::Duration;
+use crate::time::{Duration, parse_duration};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

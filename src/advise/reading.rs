@@ -3,8 +3,8 @@
 pub use super::schema::{Fate, Line, Reading};
 
 use super::config::Config;
+use super::extract::File;
 use super::schema::{self, Product};
-use super::unwrap::File;
 use crate::knob::{Kind, Problem};
 
 /// Reads `text` as a configuration for `product`. Without `product`, the text must identify it.

@@ -4,8 +4,8 @@
 //! take their first branch, their second and so on, and then those in which a single condition departs from the first
 //! or the last of these.
 
+use super::extract::File;
 use super::parse::branches::{Condition, conditions, render};
-use super::unwrap::File;
 
 /// The limit on the total size of the renderings, in bytes. It keeps a large template from stalling the page.
 const MAX_RENDERED_BYTES: usize = 2_000_000;

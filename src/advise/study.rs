@@ -6,9 +6,8 @@ use super::messages;
 use super::question::Question;
 use super::schema::{Ring, Source};
 use super::search::{Advice, Answer, Conclusions, Event, MEASURES, Search, Stage};
-use crate::knob::parse_duration;
 use crate::lab::summary::Summary;
-use crate::time::Duration;
+use crate::time::{Duration, parse_duration};
 use serde::Serialize;
 
 /// The metrics to read from each run: [`MEASURES`], then the time to failover.

@@ -1,6 +1,6 @@
 //! Lists the settings in a text of any supported format, without identifying a product (stages 1 and 2 of the reader).
 
-use super::unwrap::{File, describe, unwrap};
+use super::extract::{File, describe, extract};
 use crate::knob::Problem;
 
 /// One key and its value.
@@ -30,7 +30,7 @@ pub struct Settings {
 
 /// Reads the settings in `text`, recovering from syntax errors where possible.
 pub fn read(text: &str) -> Settings {
-    let (entries, message) = match unwrap(&[File::new("", text)], &[]) {
+    let (entries, message) = match extract(&[File::new("", text)], &[]) {
         Ok(input) => (input.entries, input.faults.first().map(|(_, fault)| describe(*fault))),
         Err(message) => (Vec::new(), Some(message)),
     };

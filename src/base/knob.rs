@@ -3,7 +3,7 @@
 //! The page's sliders, the command line's `--set`, scenario files and the generated docs all use the same [`Knob`]
 //! declarations, and every value is parsed by [`Knob::parse`].
 
-use crate::time::Duration;
+use crate::time::{Duration, parse_duration};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -251,29 +251,6 @@ pub const fn joined<T: Copy, const N: usize>(first: &[T], then: &[T]) -> [T; N] 
     all
 }
 
-/// Parses a duration such as `250us`, `20ms`, `1.5s`, `2m` or `1h`, to the microsecond and without floating point.
-pub fn parse_duration(text: &str) -> Option<Duration> {
-    let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-    let (number, unit) = text.split_at(digits);
-    let scale: u64 = match unit {
-        "us" | "µs" => 1,
-        "ms" => 1_000,
-        "s" => 1_000_000,
-        "m" | "min" => 60_000_000,
-        "h" => 3_600_000_000,
-        _ => return None,
-    };
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-    if (whole.is_empty() && fraction.is_empty()) || fraction.len() > 9 {
-        return None;
-    }
-    let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
-    let parts: u64 = if fraction.is_empty() { 0 } else { fraction.parse().ok()? };
-    let tenth = 10u64.pow(fraction.len() as u32);
-    let micros = whole.checked_mul(scale)?.checked_add(parts.checked_mul(scale)? / tenth)?;
-    Some(Duration::from_micros(micros))
-}
-
 fn parse_share(text: &str) -> Option<f64> {
     let number = match text.strip_suffix('%') {
         Some(percent) => percent.trim().parse::<f64>().ok()? / 100.0,
@@ -313,18 +290,6 @@ mod tests {
     fn knob(kind: Kind) -> Knob {
         let (label, help, source, group) = ("Test", "", "", "");
         Knob { name: "test", label, help, source, default: "", kind, group, live: false }
-    }
-
-    #[test]
-    fn durations_are_read_exactly() {
-        let micros = |text| parse_duration(text).map(Duration::micros);
-        assert_eq!(micros("20ms"), Some(20_000));
-        assert_eq!(micros("1.5s"), Some(1_500_000));
-        assert_eq!(micros(".25s"), Some(250_000));
-        assert_eq!(micros("2m"), Some(120_000_000));
-        for wrong in ["", "20", "ms", "-1s", "1e3s", ".s", "99999999999999999s"] {
-            assert_eq!(micros(wrong), None, "{wrong}");
-        }
     }
 
     #[test]

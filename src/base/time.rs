@@ -148,9 +148,44 @@ pub(crate) fn micros(at: Instant) -> f64 {
     at.micros() as f64
 }
 
+/// Parses a duration such as `250us`, `20ms`, `1.5s`, `2m` or `1h`, to the microsecond and without floating point.
+pub fn parse_duration(text: &str) -> Option<Duration> {
+    let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
+    let (number, unit) = text.split_at(digits);
+    let scale: u64 = match unit {
+        "us" | "µs" => 1,
+        "ms" => 1_000,
+        "s" => 1_000_000,
+        "m" | "min" => 60_000_000,
+        "h" => 3_600_000_000,
+        _ => return None,
+    };
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    if (whole.is_empty() && fraction.is_empty()) || fraction.len() > 9 {
+        return None;
+    }
+    let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
+    let parts: u64 = if fraction.is_empty() { 0 } else { fraction.parse().ok()? };
+    let tenth = 10u64.pow(fraction.len() as u32);
+    let micros = whole.checked_mul(scale)?.checked_add(parts.checked_mul(scale)? / tenth)?;
+    Some(Duration::from_micros(micros))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn durations_are_read_exactly() {
+        let micros = |text| parse_duration(text).map(Duration::micros);
+        assert_eq!(micros("20ms"), Some(20_000));
+        assert_eq!(micros("1.5s"), Some(1_500_000));
+        assert_eq!(micros(".25s"), Some(250_000));
+        assert_eq!(micros("2m"), Some(120_000_000));
+        for wrong in ["", "20", "ms", "-1s", "1e3s", ".s", "99999999999999999s"] {
+            assert_eq!(micros(wrong), None, "{wrong}");
+        }
+    }
 
     #[test]
     fn durations_print_in_the_shortest_exact_form() {

@@ -5,7 +5,8 @@ use super::{refusal, to_js};
 use crate::advise::products::PRODUCTS;
 use crate::advise::reading::Reading;
 use crate::advise::{Config, Event, File, NETWORK_PROFILES, Question, STUDY_METRICS, Search, Study};
-use crate::knob::{Problem, parse_duration};
+use crate::knob::Problem;
+use crate::time::parse_duration;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 

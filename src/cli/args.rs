@@ -1,25 +1,24 @@
 //! The command line's subcommands and arguments.
 
 use super::completions::{self, Completions};
-use super::each::Shard;
 use super::find_failure::{self, FindFailure};
 use super::grade::Grade;
 use super::output::diagnostic;
 use super::preset::PresetArgs;
+use super::runs_csv::Shard;
 use super::sweep_measures::MeasureArgs;
 use super::what_if::{self, WhatIf};
 use super::world::World;
 use super::{hints, shorthand, wildcards};
 use crate::advise::NETWORK_PROFILES;
 use crate::advise::products::PRODUCTS;
-use crate::knob::parse_duration;
 use crate::lab::{Digest, Plan};
 use crate::registry::Registry;
 use crate::registry::default_write::default_end;
 use crate::settings::Setup;
 use crate::sim::query::Until;
 use crate::text::escape_controls;
-use crate::time::Duration;
+use crate::time::{Duration, parse_duration};
 use clap::builder::PossibleValuesParser;
 use clap::error::ErrorKind;
 use clap::{Arg, Args, CommandFactory, FromArgMatches, Parser, Subcommand, value_parser};

@@ -1,9 +1,9 @@
 //! Formats a sweep as a single table, with one row per combination: its outcome, the outcome's range, and its traffic.
 
 use super::console::Crashes;
-use super::each::Outcomes;
 use super::relevant::{amount, index, unit};
 use super::report::{Described, counted};
+use super::runs_csv::Outcomes;
 use super::statistics::{Summaries, UNFINISHED_RULE};
 use super::table;
 use crate::lab::Outcome;

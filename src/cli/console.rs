@@ -1,9 +1,9 @@
 //! `--program`: measures runs while recording why their nodes crash. `run` also shows what the program prints.
 
 use super::Failure;
-use super::each::SeedResult;
 use super::output::diagnostic;
 use super::report::Described;
+use super::runs_csv::SeedResult;
 use crate::explain::Conclusion;
 use crate::lab;
 use crate::lab::Plan;

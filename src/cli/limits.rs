@@ -1,7 +1,7 @@
 //! Tells the user when a limit of the simulator has changed a run.
 
-use super::each::Outcomes;
 use super::output::note;
+use super::runs_csv::Outcomes;
 use crate::engine::Engine;
 use crate::lab::metrics::LIMITS_REACHED;
 use crate::protocol::Limit;

@@ -1,7 +1,7 @@
 //! The statistics of a sweep, and their columns in tables and in CSV.
 
-use super::each::SeedResult;
 use super::report::counted;
+use super::runs_csv::SeedResult;
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::registry::Registry;

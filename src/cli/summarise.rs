@@ -2,8 +2,8 @@
 
 use super::args::Summarise;
 use super::console::{self, Crashes, ProgramError};
-use super::each::{MAX_RUNS, Outcomes, Run, SeedResult, Shard, Sweep, Table};
 use super::output::note;
+use super::runs_csv::{MAX_RUNS, Outcomes, Run, SeedResult, Shard, Sweep, Table};
 use super::{Failure, input, sweep};
 use crate::knob::Problem;
 use crate::lab::Outcome;
@@ -177,7 +177,8 @@ impl<'a> Runs<'a> {
         Ok(())
     }
 
-    /// Lists the incomplete shards as Slurm's `--array` takes them: `3,17,40-52`. The cost depends only on the rows read.
+    /// Lists the incomplete shards as Slurm's `--array` takes them: `3,17,40-52`. The cost depends only on the rows
+    /// read.
     fn missing_shards(&self, sweep: &Sweep) -> String {
         let mut counts = BTreeMap::<u64, u64>::new();
         for run in self.seen.keys() {

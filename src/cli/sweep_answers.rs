@@ -6,7 +6,7 @@ use super::args::{PlanArgs, Sweep};
 use super::output::write_json;
 use super::report::Described;
 use super::statistics::UNFINISHED_RULE;
-use super::{Failure, console, each, limits, progress, table};
+use super::{Failure, console, limits, progress, runs_csv, table};
 use crate::explain::{ActionQuestion, Conclusion, QuestionState};
 use crate::knob::Problem;
 use crate::lab::Digest;
@@ -37,7 +37,7 @@ pub fn print(
         return Err(Problem::new("answers", format!("Questions are kept up to {MAX_NODES_ON_PAGE} nodes.")).into());
     }
     if let Some(path) = &args.each {
-        each::check_replaceable(path)?;
+        runs_csv::check_replaceable(path)?;
         if path.is_dir() || path.parent().is_some_and(|parent| parent != Path::new("") && !parent.is_dir()) {
             return Err(unwritable(path, "it is not a file in an existing directory").into());
         }
@@ -68,7 +68,7 @@ pub fn print(
     limits::note_count(limited_runs);
     if let Some(path) = &args.each {
         let mut text = Vec::new();
-        write_csv(&cells[0], each::ANSWER_COLUMNS, runs, &mut text)?;
+        write_csv(&cells[0], runs_csv::ANSWER_COLUMNS, runs, &mut text)?;
         std::fs::write(path, text).map_err(|error| unwritable(path, error))?;
     }
     if args.form.json {

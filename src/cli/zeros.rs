@@ -2,11 +2,10 @@
 
 use super::output::note;
 use crate::catalog::{ZeroEntry, zeros};
-use crate::knob::parse_duration;
 use crate::registry::Registry;
 use crate::settings::Setup;
 use crate::sim::command::{self, Command, Timed};
-use crate::time::Duration;
+use crate::time::{Duration, parse_duration};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn is_zero(text: &str) -> bool {

@@ -1,13 +1,13 @@
 //! Converts a run's inactive branches to the page's view, and to and from scenario text.
 
-use crate::knob::{Problem, parse_duration};
+use crate::knob::Problem;
 use crate::observe::recorder::Recorder;
 use crate::protocol::Protocol;
 use crate::settings;
 use crate::sim::Simulation;
 use crate::sim::command::{self, Timed, aliases, growth};
 use crate::sim::history::Branch;
-use crate::time::{Duration, Instant};
+use crate::time::{Duration, Instant, parse_duration};
 use serde::Serialize;
 
 /// An inactive branch of a run, as the page shows it.

@@ -215,8 +215,8 @@ impl Frame {
             if simulation.is_frozen(node) {
                 state |= bits::FROZEN;
             }
-            // `process_epoch` counts how often the node has stopped, so a node that is down and has never stopped has never
-            // started.
+            // `process_epoch` counts how often the node has stopped, so a node that is down and has never stopped has
+            // never started.
             if !simulation.is_up(node) && simulation.process_epoch(node) == 0 {
                 state |= bits::ABSENT;
             }

@@ -10,9 +10,9 @@
 //! - A *side* is a group of nodes that a partition separates from the rest. Without a partition, all nodes are on one
 //!   side.
 //!
-//! `raise` chooses a command's `Goal`, the condition to check, and checks it once at every node (an *evaluation*). From then
-//! on, the `timeline` is notified after each handler, a `tracker` checks only that handler's node, and any change goes
-//! into the `record`. The `story` lists every action with its question's result.
+//! `raise` chooses a command's `Goal`, the condition to check, and checks it once at every node (an *evaluation*). From
+//! then on, the `timeline` is notified after each handler, a `tracker` checks only that handler's node, and any change
+//! goes into the `record`. The `story` lists every action with its question's result.
 //!
 //! # Layers
 //!

@@ -127,7 +127,7 @@ pub struct MissingUpdate {
 struct Counterexample {
     plan: Plan,
     seed: u32,
-    gap: Violation,
+    violation: Violation,
     ended: Instant,
     printed: Vec<String>,
 }
@@ -174,7 +174,7 @@ impl Test {
         for run in 0..runs {
             result.skipped -= 1;
             let mut failed = self.attempt(program, self.nodes, seed_of(run))?;
-            if failed.as_ref().is_some_and(|failed| failed.gap.may_be_bad_luck) {
+            if failed.as_ref().is_some_and(|failed| failed.violation.may_be_bad_luck) {
                 failed = self.attempt(program, self.nodes, seed_of(!run))?;
             }
             match failed {
@@ -182,7 +182,7 @@ impl Test {
                     result.runs[run as usize] = true;
                     result.passed += 1;
                 }
-                Some(failed) if failed.gap.over_budget => {
+                Some(failed) if failed.violation.over_budget => {
                     shown = Some(failed);
                     break;
                 }
@@ -190,7 +190,7 @@ impl Test {
             }
         }
         match shown {
-            Some(failed) => self.shrink(program, &failed.gap, &seed_of).unwrap_or(failed).report(result),
+            Some(failed) => self.shrink(program, &failed.violation, &seed_of).unwrap_or(failed).report(result),
             None => Ok(TestResult { score: self.points, ..result }),
         }
     }
@@ -235,19 +235,25 @@ impl Test {
     fn attempt(&self, program: &str, nodes: u32, seed: u32) -> Result<Option<Counterexample>, Problems> {
         let plan = self.fill(Plan::new(nodes, seed, program));
         let mut run = Run::start(&plan)?;
-        let gap = run.judge(&plan);
-        Ok(gap.map(|gap| Counterexample { plan, seed, ended: run.now(), printed: run.printed(gap.node), gap }))
+        let violation = run.judge(&plan);
+        Ok(violation.map(|violation| Counterexample {
+            plan,
+            seed,
+            ended: run.now(),
+            printed: run.printed(violation.node),
+            violation,
+        }))
     }
 
     /// Looks for a smaller cluster that fails in the same way. Skips sizes that the scenario does not fit.
-    fn shrink(&self, program: &str, gap: &Violation, seed_of: &dyn Fn(u32) -> u32) -> Option<Counterexample> {
+    fn shrink(&self, program: &str, violation: &Violation, seed_of: &dyn Fn(u32) -> u32) -> Option<Counterexample> {
         let (sizes, seeds): (&[u32], _) =
-            if gap.over_budget { (&[OVER_BUDGET_SIZE], 1) } else { (&SHRINK_SIZES, SHRINK_SEEDS) };
+            if violation.over_budget { (&[OVER_BUDGET_SIZE], 1) } else { (&SHRINK_SIZES, SHRINK_SEEDS) };
         for &nodes in sizes.iter().filter(|nodes| (self.smallest..self.nodes).contains(nodes)) {
             for run in 0..seeds {
                 match self.attempt(program, nodes, seed_of(run)) {
-                    Ok(Some(failed)) if failed.gap.resembles(gap) => return Some(failed),
-                    Ok(Some(failed)) if failed.gap.over_budget => break,
+                    Ok(Some(failed)) if failed.violation.resembles(violation) => return Some(failed),
+                    Ok(Some(failed)) if failed.violation.over_budget => break,
                     _ => {}
                 }
             }
@@ -259,19 +265,19 @@ impl Test {
 impl Counterexample {
     /// Adds the explanation and the replay to a result.
     fn report(self, result: TestResult) -> Result<TestResult, Problems> {
-        let Self { plan, seed, gap, ended, printed } = self;
-        let (gap, reprinted) = explain::diagnose(&plan, gap, ended)?;
+        let Self { plan, seed, violation, ended, printed } = self;
+        let (violation, reprinted) = explain::diagnose(&plan, violation, ended)?;
         let printed = reprinted.unwrap_or(printed);
-        let call = Some(gap.blamed_call(ended));
+        let call = Some(violation.blamed_call(ended));
         let failure = Failure {
             nodes: plan.nodes,
-            says: gap.says,
-            at: gap.at.unwrap_or(ended).micros() as f64,
-            node: gap.node.number(),
+            says: violation.says,
+            at: violation.at.unwrap_or(ended).micros() as f64,
+            node: violation.node.number(),
             scenario: scenario::write(&plan.setup),
         };
-        let onset = gap.onset.map(|onset| onset.micros() as f64);
-        let missing = gap.news.map(|update| MissingUpdate {
+        let onset = violation.onset.map(|onset| onset.micros() as f64);
+        let missing = violation.news.map(|update| MissingUpdate {
             key: program::key(update.subject),
             origin: update.subject.number(),
             version: update.version,
@@ -282,7 +288,7 @@ impl Counterexample {
             onset,
             printed,
             call,
-            error_line: gap.error_line,
+            error_line: violation.error_line,
             missing,
             ..result
         })

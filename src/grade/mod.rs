@@ -12,19 +12,19 @@ mod assignment;
 pub mod challenges;
 mod explain;
 mod file;
-mod gap;
 mod plan;
 mod property;
 mod rules;
 mod run;
 pub mod stepper;
 pub mod table;
+mod violation;
 
 pub use crate::protocols::program::error_line;
 pub use assignment::{Assignment, MissingUpdate, Test, TestResult};
-pub use gap::{Violation, entry};
 pub use plan::{Check, Plan, RunView};
 pub use rules::{Description, TestDescription};
+pub use violation::{Violation, entry};
 
 use crate::knob::{Problem, nearest};
 use crate::registry::Problems;

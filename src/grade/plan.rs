@@ -3,13 +3,12 @@
 use super::property::Property;
 use super::{Violation, seconds};
 use crate::dice::{Dice, Purpose};
-use crate::knob::parse_duration;
 use crate::observe::recorder::Recorder;
 use crate::protocol::NodeId;
 use crate::registry::family::Family;
 use crate::settings::Setup;
 use crate::sim::Simulation;
-use crate::time::{Duration, Instant};
+use crate::time::{Duration, Instant, parse_duration};
 use rand::seq::SliceRandom;
 use small_python::Data;
 

@@ -74,8 +74,8 @@ impl Run {
             }
             let is_last_check = requirement.from >= requirement.until;
             match requirement.property.violation(self) {
-                Some(gap) if is_last_check || requirement.timing == Timing::Always => {
-                    return Some(Violation { may_be_bad_luck: requirement.is_probabilistic, ..gap });
+                Some(violation) if is_last_check || requirement.timing == Timing::Always => {
+                    return Some(Violation { may_be_bad_luck: requirement.is_probabilistic, ..violation });
                 }
                 None if is_last_check || requirement.timing == Timing::Eventually => _ = pending.remove(next),
                 _ => requirement.from = requirement.until.min(requirement.from + CHECK_INTERVAL),

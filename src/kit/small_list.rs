@@ -1,7 +1,7 @@
 //! A small immutable list for the entries that a message carries.
 //!
-//! Most messages in a large run carry one entry. [`SmallList`] stores it inline, which keeps a message small and cheap to
-//! move. Longer lists are reference-counted, so sending the same entries to several peers copies nothing.
+//! Most messages in a large run carry one entry. [`SmallList`] stores it inline, which keeps a message small and cheap
+//! to move. Longer lists are reference-counted, so sending the same entries to several peers copies nothing.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Deref;

@@ -97,7 +97,7 @@ pub struct Row<T, V = ()> {
     /// The synchronous round in which the update was learned, or 0 under other clocks.
     pub round: u32,
     /// Protocol-specific state for this row.
-    pub mark: T,
+    pub state: T,
     /// The payload.
     pub payload: V,
 }
@@ -155,20 +155,26 @@ impl<T: Copy, V: Payload> Table<T, V> {
         self.find(writer, 0, Keys::ONE).ok().map(|index| &mut self.rows[index])
     }
 
-    /// Stores `told` if it is newer than the row for its writer and key.
+    /// Stores `entry` if it is newer than the row for its writer and key.
     ///
     /// Returns what it replaced, or `None` if it was not newer.
     #[inline]
-    pub fn take(&mut self, entry: &UpdateEntry<V>, keys: Keys, round: u32, mark: T) -> Option<Replaced<T, V>> {
+    pub fn store_if_newer(
+        &mut self,
+        entry: &UpdateEntry<V>,
+        keys: Keys,
+        round: u32,
+        state: T,
+    ) -> Option<Replaced<T, V>> {
         let update = entry.update;
         match self.find(update.subject, keys.slot(update.version), keys) {
             Ok(index) if self.rows[index].update.version >= update.version => None,
             Ok(index) => {
-                let row = Row { update, round, mark, payload: entry.payload.clone() };
+                let row = Row { update, round, state, payload: entry.payload.clone() };
                 Some(Replaced(Some(std::mem::replace(&mut self.rows[index], row))))
             }
             Err(index) => {
-                self.rows.insert(index, Row { update, round, mark, payload: entry.payload.clone() });
+                self.rows.insert(index, Row { update, round, state, payload: entry.payload.clone() });
                 Some(Replaced(None))
             }
         }
@@ -233,11 +239,11 @@ impl<T: Copy, V: Payload> Table<T, V> {
         if self.rows.spilled() { self.rows.capacity() * size_of::<Row<T, V>>() } else { 0 }
     }
 
-    /// Adds the rows to the run's digest. `mark` converts a row's protocol-specific state to a number.
-    pub fn fingerprint(&self, hasher: &mut Fingerprint, mark: impl Fn(&T) -> u64) {
+    /// Adds the rows to the run's digest. `state` converts a row's protocol-specific state to a number.
+    pub fn fingerprint(&self, hasher: &mut Fingerprint, state: impl Fn(&T) -> u64) {
         for row in &self.rows {
             hasher.add(u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version));
-            hasher.add(mark(&row.mark));
+            hasher.add(state(&row.state));
             row.payload.fingerprint(hasher);
         }
     }
@@ -276,7 +282,7 @@ mod tests {
     fn merged(updates: &[(u32, u32)], keys: Keys) -> Table<()> {
         let mut table = Table::default();
         for (writer, version) in updates {
-            table.take(&update(*writer, *version), keys, 0, ());
+            table.store_if_newer(&update(*writer, *version), keys, 0, ());
         }
         table
     }
@@ -299,9 +305,9 @@ mod tests {
     #[test]
     fn an_older_version_changes_nothing() {
         let mut table = merged(&[(1, 5)], Keys::ONE);
-        assert_eq!(table.take(&update(1, 5), Keys::ONE, 0, ()), None);
-        assert_eq!(table.take(&update(1, 4), Keys::ONE, 0, ()), None);
-        assert_eq!(table.take(&update(1, 7), Keys::ONE, 0, ()).map(|replaced| replaced.version()), Some(5));
+        assert_eq!(table.store_if_newer(&update(1, 5), Keys::ONE, 0, ()), None);
+        assert_eq!(table.store_if_newer(&update(1, 4), Keys::ONE, 0, ()), None);
+        assert_eq!(table.store_if_newer(&update(1, 7), Keys::ONE, 0, ()).map(|replaced| replaced.version()), Some(5));
         assert_eq!(table.version(NodeId::new(1)), 7);
         assert_eq!(table.version(NodeId::new(2)), 0);
     }

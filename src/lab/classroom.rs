@@ -32,7 +32,8 @@ impl PresetRule {
 pub const RUMOR: &[PresetRule] = &[
     // Outside a mesh, a node may be the only path to others, so it must keep sending.
     PresetRule { setting: "stop", mesh_only: true, from_size: &[(1, Some("sends"))] },
-    // After k sends each, about n·e⁻ᵏ nodes have not heard. With k = ⌈ln n + 5.5⌉, that is at most one node in 245 runs.
+    // After k sends each, about n·e⁻ᵏ nodes have not heard. With k = ⌈ln n + 5.5⌉, that is at most one node in 245
+    // runs.
     PresetRule {
         setting: "k",
         mesh_only: true,

@@ -18,8 +18,8 @@ pub struct Info {
     pub help: &'static str,
     /// The protocol's own settings.
     ///
-    /// A setting with the name of a shared one, such as `latency`, replaces it. A test in `src/registry/contract/` checks that
-    /// both have the same type.
+    /// A setting with the name of a shared one, such as `latency`, replaces it. A test in `src/registry/contract/`
+    /// checks that both have the same type.
     pub knobs: &'static [Knob],
     /// The protocol's message kinds. [`Wire::kind`](super::Wire::kind) is an index into this list.
     pub messages: &'static [MessageKind<'static>],

@@ -286,8 +286,8 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Whether the protocol supports the `add-node` command.
     ///
-    /// To add a node, the simulator calls [`reconfigured`](Self::reconfigured) with the larger cluster size, creates the node with
-    /// [`wiped`](Self::wiped), calls [`grow`](Self::grow), and starts the node with [`Start::Joining`].
+    /// To add a node, the simulator calls [`reconfigured`](Self::reconfigured) with the larger cluster size, creates
+    /// the node with [`wiped`](Self::wiped), calls [`grow`](Self::grow), and starts the node with [`Start::Joining`].
     const CAN_ADD_NODES: bool = false;
 
     /// Returns [`CAN_ADD_NODES`](Self::CAN_ADD_NODES). Override it only if that depends on the run.

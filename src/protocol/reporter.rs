@@ -61,8 +61,8 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the latest generation of `member` that `me` has heard of, if the protocol numbers each start of a process.
-    /// A node that hears of a new generation is expected to mark the member down until it has answered.
+    /// Returns the latest generation of `member` that `me` has heard of, if the protocol numbers each start of a
+    /// process. A node that hears of a new generation is expected to mark the member down until it has answered.
     fn generation(&self, me: NodeId, node: &P::Node, member: NodeId) -> Option<u32> {
         None
     }

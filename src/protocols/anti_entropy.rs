@@ -88,7 +88,7 @@ impl Protocol for AntiEntropy {
         for writer in (1..=self.preloaded).map(NodeId::new) {
             for version in 1..=self.replicas.keys.0 {
                 let entry = UpdateEntry { update: Update { subject: writer, version }, payload: Content::OLD };
-                replica.table.take(&entry, self.replicas.keys, 0, false);
+                replica.table.store_if_newer(&entry, self.replicas.keys, 0, false);
             }
         }
         replica

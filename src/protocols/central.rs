@@ -40,8 +40,8 @@ pub struct Central {
 
 /// The state of one node.
 ///
-/// A row is marked while this node is responsible for spreading it. The master marks every row, and other nodes mark
-/// their own writes until the master has them.
+/// A row's state is `true` while this node is responsible for spreading it. That holds for all of the master's rows,
+/// and for another node's own writes until the master has them.
 #[derive(Clone, Debug)]
 pub struct Node {
     table: Table<bool>,
@@ -106,7 +106,7 @@ impl Protocol for Central {
     }
 
     fn timer(&self, node: &mut Node, ctx: &mut Context<'_, Self>, Turn: Turn) {
-        for row in node.table.rows().iter().filter(|row| row.mark) {
+        for row in node.table.rows().iter().filter(|row| row.state) {
             ctx.mark("write");
             ctx.send(MASTER, Message::Write(row.entry()));
         }
@@ -177,14 +177,14 @@ impl Protocol for Central {
     fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
         match node.table.row(update.subject) {
             Some(row) if !row.update.covers(update) => Knowledge::Susceptible,
-            Some(row) if row.mark => Knowledge::Infective,
+            Some(row) if row.state => Knowledge::Infective,
             Some(_) => Knowledge::Removed,
             None => Knowledge::Susceptible,
         }
     }
 
     fn spreading(&self, node: &Node) -> u32 {
-        node.table.rows().iter().filter(|row| row.mark).count() as u32
+        node.table.rows().iter().filter(|row| row.state).count() as u32
     }
 
     fn group(&self, node: &Node) -> usize {
@@ -196,12 +196,12 @@ impl Protocol for Central {
     }
 
     fn view(&self, node: &Node) -> View {
-        let known = |row: &Row<bool>| Known::new(row.update, row.mark);
+        let known = |row: &Row<bool>| Known::new(row.update, row.state);
         View { known: node.table.rows().iter().map(known).collect(), facts: Vec::new() }
     }
 
     fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
-        node.table.fingerprint(hasher, |mark| u64::from(*mark));
+        node.table.fingerprint(hasher, |state| u64::from(*state));
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, (): &()) -> usize {
@@ -239,15 +239,15 @@ fn receive(node: &mut Node, ctx: &mut Context<'_, Central>, entry: UpdateEntry, 
 
 /// Stores an update if it is newer than the local version. Returns `true` if it was stored.
 fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, entry: UpdateEntry, from: NodeId, means: Means) -> bool {
-    let mark = node.is_master || means == Means::Own;
-    let Some(replaced) = node.table.take(&entry, Keys::ONE, ctx.sync_round.unwrap_or(0), mark) else {
+    let spreads = node.is_master || means == Means::Own;
+    let Some(replaced) = node.table.store_if_newer(&entry, Keys::ONE, ctx.sync_round.unwrap_or(0), spreads) else {
         ctx.mark("newer").not_newer(entry.update, || node.table.version(entry.update.subject));
         return false;
     };
     ctx.mark("newer").newer(entry.update, replaced.version());
-    let was_marked = replaced.0.is_some_and(|row| row.mark);
-    if was_marked != mark {
-        ctx.note(Note::Spreading(mark));
+    let was_spreading = replaced.0.is_some_and(|row| row.state);
+    if was_spreading != spreads {
+        ctx.note(Note::Spreading(spreads));
     }
     ctx.note(Note::Learned { update: entry.update, held: replaced.version(), from, means });
     true
@@ -257,10 +257,10 @@ fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, entry: UpdateEntry, fr
 /// and unmarks the others.
 fn confirm(node: &mut Node, ctx: &mut Context<'_, Central>, holds: impl Fn(Update) -> bool) {
     let me = ctx.me;
-    for row in node.table.rows_mut().iter_mut().filter(|row| row.mark || row.update.subject == me) {
+    for row in node.table.rows_mut().iter_mut().filter(|row| row.state || row.update.subject == me) {
         let needs_telling = !holds(row.update);
-        if row.mark != needs_telling {
-            row.mark = needs_telling;
+        if row.state != needs_telling {
+            row.state = needs_telling;
             ctx.note(Note::Spreading(needs_telling));
         }
     }

@@ -26,7 +26,7 @@ pub struct Replicas {
     grace: Duration,
 }
 
-/// The state of one node. A row is marked if it was learned during the run, rather than preloaded.
+/// The state of one node. A row's state is `true` if it was learned during the run, rather than preloaded.
 #[derive(Clone, Debug, Default)]
 pub struct Replica {
     /// The replica's entries.
@@ -83,7 +83,7 @@ impl Replicas {
         let mut needed = false;
         for entry in entry {
             let learned = self.learn(replica, ctx, entry, (from, means), purge);
-            if learned || self.is_news(replica, entry.update, ctx.sync_round) {
+            if learned || self.learned_this_round(replica, entry.update, ctx.sync_round) {
                 needed = true;
                 ctx.note(Note::Needed(entry.update));
             }
@@ -113,7 +113,7 @@ impl Replicas {
         for row in replica.table.purge(ctx.now, self.grace) {
             ctx.mark("expire");
             ctx.note(Note::Forgot(row.update));
-            if row.mark && self.infective {
+            if row.state && self.infective {
                 ctx.note(Note::Spreading(false));
             }
         }
@@ -144,9 +144,9 @@ impl Replicas {
         }
         let held = replica.table.version(entry.update.subject);
         let round = ctx.sync_round.unwrap_or(0);
-        let Some(replaced) = replica.table.take(entry, self.keys, round, true) else { return false };
+        let Some(replaced) = replica.table.store_if_newer(entry, self.keys, round, true) else { return false };
         ctx.mark("newer").newer(entry.update, replaced.version());
-        if self.infective && !replaced.0.is_some_and(|row| row.mark) {
+        if self.infective && !replaced.0.is_some_and(|row| row.state) {
             ctx.note(Note::Spreading(true));
         }
         ctx.note(Note::Learned { update: entry.update, held, from, means });
@@ -163,7 +163,7 @@ impl Replicas {
     }
 
     /// Returns `true` if `update` was learned earlier in this synchronous round, so a duplicate still counts as needed.
-    fn is_news(&self, replica: &Replica, update: Update, sync_round: Option<u32>) -> bool {
+    fn learned_this_round(&self, replica: &Replica, update: Update, sync_round: Option<u32>) -> bool {
         let row = sync_round.and_then(|_| replica.table.rival(update, self.keys));
         row.is_some_and(|row| row.update == update && sync_round == Some(row.round))
     }
@@ -177,7 +177,7 @@ impl Replica {
 
     /// Returns the number of entries that were learned during the run, rather than preloaded.
     pub fn learned(&self) -> u32 {
-        self.table.rows().iter().filter(|row| row.mark).count() as u32
+        self.table.rows().iter().filter(|row| row.state).count() as u32
     }
 
     /// Returns the merged value as text, or `None` if there is no merge rule or no write.
@@ -189,7 +189,7 @@ impl Replica {
     pub fn view(&self, hot: bool) -> View {
         let by_writer = self.table.rows().chunk_by(|a, b| a.update.subject == b.update.subject);
         let newest = by_writer.filter_map(|rows| rows.iter().max_by_key(|row| row.update.version));
-        let known = |row: &Row<bool, Content>| Known::new(row.update, hot && row.mark);
+        let known = |row: &Row<bool, Content>| Known::new(row.update, hot && row.state);
         let value = self.value().map(|value| ("Value".to_string(), value));
         View { known: newest.map(known).collect(), facts: value.into_iter().collect() }
     }
@@ -197,6 +197,6 @@ impl Replica {
     /// Adds the replica's state to the run's digest.
     pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         hasher.add(u64::from(self.writes));
-        self.table.fingerprint(hasher, |mark| u64::from(*mark));
+        self.table.fingerprint(hasher, |state| u64::from(*state));
     }
 }

@@ -9,8 +9,8 @@ impl Registry {
     /// Returns a setup for each combination of the axes' values, under the [classroom preset](classroom). The last axis
     /// varies fastest. The setups are not validated.
     ///
-    /// The settings of `setup` and the axes win over the preset. Commands are written for `setup.nodes`, and are adapted
-    /// to each size as by [`with_setting`](Self::with_setting).
+    /// The settings of `setup` and the axes win over the preset. Commands are written for `setup.nodes`, and are
+    /// adapted to each size as by [`with_setting`](Self::with_setting).
     pub fn experiment(&self, setup: &Setup, axes: &[Axis]) -> Result<Vec<Cell>, SetupError> {
         let entry = self.find(&setup.protocol)?;
         let mut base = setup.clone();

@@ -41,7 +41,8 @@ pub enum Measure {
     Messages,
     /// Bytes sent per second by the whole cluster.
     Bytes,
-    /// The time from the last write, or the end of the last fault, until the live replicas have every acknowledged write.
+    /// The time from the last write, or the end of the last fault, until the live replicas have every acknowledged
+    /// write.
     OutOfDateTime,
     /// The share of the last simultaneous writes that a live node has discarded, or that no live node has, by the end
     /// of their spread.
@@ -245,6 +246,7 @@ pub enum Reason {
     TombstonesExpired,
     /// No difference: the real cost is the price of faster links, which the model leaves out.
     PriceNotModeled,
-    /// Never recovers: a shard's replicas have not reached their master since they started, so none stands for election.
+    /// Never recovers: a shard's replicas have not reached their master since they started, so none stands for
+    /// election.
     ReplicaNotSynced,
 }

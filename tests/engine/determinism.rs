@@ -3,10 +3,9 @@
 //! The expected digests are in `tests/snapshots/golden.txt`. A commit that changes one must give the reason.
 //! `tests/page/unit/digests.test.js` checks the wasm engine against the same digests.
 
-use gossip_workshop::knob::parse_duration;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
-use gossip_workshop::time::Instant;
+use gossip_workshop::time::{Instant, parse_duration};
 
 /// One scenario per paragraph. A paragraph's first line has the expected digest and the simulated seconds to run.
 const GOLDEN: &str = include_str!("../snapshots/golden.txt");

@@ -1,4 +1,5 @@
-//! The Code view's pseudocode listings match real runs. `src/registry/contract/` has the checks that apply to any protocol.
+//! The Code view's pseudocode listings match real runs. `src/registry/contract/` has the checks that apply to any
+//! protocol.
 
 mod snapshots;
 

@@ -54,7 +54,7 @@ fn converse(knobs: &[(&str, &str)], one: &mut Replica, two: &mut Replica) -> (us
         let hears = if messages % 2 == 0 { &mut *two } else { &mut *one };
         message = exchange.answer(hears, &said, None, &mut dice);
         for told in said.updates() {
-            hears.take(told, keys, 0, ());
+            hears.store_if_newer(told, keys, 0, ());
         }
         (messages, bytes, max_updates) =
             (messages + 1, bytes + exchange.bytes(&said), max_updates.max(said.updates().len()));
@@ -71,7 +71,7 @@ fn told(writer: u32, version: u32) -> UpdateEntry<Content> {
 fn replica(keys: u32, heard: &[(u32, u32)]) -> Replica {
     let mut replica = Replica::default();
     for (writer, newest) in heard {
-        (1..=*newest).for_each(|version| _ = replica.take(&told(*writer, version), Keys(keys), 0, ()));
+        (1..=*newest).for_each(|version| _ = replica.store_if_newer(&told(*writer, version), Keys(keys), 0, ()));
     }
     replica
 }
@@ -82,7 +82,7 @@ fn heard() -> impl Strategy<Value = Vec<(u32, u32)>> {
 
 fn union(keys: u32, one: &Replica, two: &Replica) -> Replica {
     let mut union = one.clone();
-    two.rows().iter().for_each(|row| _ = union.take(&row.entry(), Keys(keys), 0, ()));
+    two.rows().iter().for_each(|row| _ = union.store_if_newer(&row.entry(), Keys(keys), 0, ()));
     union
 }
 

@@ -2,10 +2,9 @@
 //!
 //! `cargo xtask generate` updates the snapshots. Review the changes with `git diff`.
 
-use gossip_workshop::knob::parse_duration;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
-use gossip_workshop::time::Instant;
+use gossip_workshop::time::{Instant, parse_duration};
 use std::path::Path;
 
 /// Kinds of log lines about single messages, which the snapshots omit. Lost messages are still shown.

@@ -164,11 +164,11 @@ fn live(lines: &Receiver<String>, regard: &Mutex<Value>, has_news: &AtomicBool, 
                 say("dies\n");
             }
             Ok(line) if lives => {
-                node.hear(now(), &line);
+                node.receive(now(), &line);
                 has_news.store(node.news() > 0, Ordering::Relaxed);
             }
             Ok(_) => {}
-            Err(RecvTimeoutError::Timeout) => node.hear(now(), ""),
+            Err(RecvTimeoutError::Timeout) => node.receive(now(), ""),
             Err(RecvTimeoutError::Disconnected) => return,
         }
     }

@@ -8,8 +8,8 @@ use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{Key, Product, ignored, own, turns};
 use super::values::letters;
+use crate::advise::extract::{Entry, Program, Tool, Version};
 use crate::advise::messages::{self, JOINING, NAME, SECRET, UNRELATED, fill};
-use crate::advise::unwrap::{Entry, Program, Tool, Version};
 
 const SIGNATURE: Signature = Signature {
     program: Program {

@@ -6,8 +6,8 @@
 use super::identify::{Overrides, Signature};
 use super::matcher::{Dependency, Matcher, Schema};
 use super::product::{Product, ignored, milliseconds, turns};
+use crate::advise::extract::{Program, Version};
 use crate::advise::messages::{self, HEAVY_LOSS, JOINING, NAME, UNRELATED, fill};
-use crate::advise::unwrap::{Program, Version};
 
 const SIGNATURE: Signature = Signature {
     program: Program {

@@ -7,9 +7,9 @@ use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{Key, Product, own, turns};
 use super::values::letters;
+use crate::advise::extract::{Input, Pattern, Program, Version};
 use crate::advise::messages::{self, fill};
 use crate::advise::parse::Format;
-use crate::advise::unwrap::{Input, Pattern, Program, Version};
 
 const SIGNATURE: Signature = Signature {
     program: Program { name: "consul", images: &["consul", "consul-enterprise"], commands: &["consul agent"] },

@@ -3,9 +3,9 @@
 //! A product is a candidate if the input runs it, or has a key that only this product has. A document that only has
 //! keys common to several products makes candidates of those that have them all, unless it is named after one of them.
 
+use crate::advise::extract::{Entry, Input, Layer, Pattern, Program, Version};
 use crate::advise::messages::{BY_COMMAND, BY_IMAGE, BY_NAME, fill};
 use crate::advise::parse::Format;
-use crate::advise::unwrap::{Entry, Input, Layer, Pattern, Program, Version};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of pieces of evidence to list for a product.

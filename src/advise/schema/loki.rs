@@ -6,8 +6,8 @@ use super::dskit::{self, RingKeys};
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::Product;
+use crate::advise::extract::{Program, Tool};
 use crate::advise::messages::{self, fill};
-use crate::advise::unwrap::{Program, Tool};
 use crate::time::Duration;
 
 const SIGNATURE: Signature = Signature {

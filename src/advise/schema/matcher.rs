@@ -12,8 +12,8 @@ use super::identify::Signature;
 use super::product::{Key, Product, Role};
 use super::reading::{Fate, Line, Reading};
 use super::values::{as_typed, boolean, convert, letters, safe_name};
+use crate::advise::extract::{Entry, Input, Launch, Layer, Pattern, Version};
 use crate::advise::messages::{self, fill};
-use crate::advise::unwrap::{Entry, Input, Launch, Layer, Pattern, Version};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 

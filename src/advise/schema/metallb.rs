@@ -7,9 +7,9 @@
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{Key, Product, Role, ignored, own, turns};
+use crate::advise::extract::{Program, Version};
 use crate::advise::messages::{self, OVERLOAD, UNRELATED, fill};
 use crate::advise::parse::Format;
-use crate::advise::unwrap::{Program, Version};
 
 const SIGNATURE: Signature = Signature {
     program: Program { name: "metallb", images: &["metallb", "metallb-speaker", "metallb/speaker"], commands: &[] },

@@ -1,9 +1,9 @@
 //! The result of matching an input against a schema, with the outcome for each key.
 
 use super::product::Product;
-use crate::knob::{Zero, parse_duration};
+use crate::knob::Zero;
 use crate::registry;
-use crate::time::Duration;
+use crate::time::{Duration, parse_duration};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

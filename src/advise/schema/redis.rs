@@ -12,9 +12,9 @@ use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{Key, Product, ignored, milliseconds, own, turns};
 use super::values::{boolean, letters};
+use crate::advise::extract::{Layer, Program, Version};
 use crate::advise::messages::{self, CLIENTS, JOINING, NAME, OVERLOAD, SWITCH, UNRELATED, fill};
 use crate::advise::parse::Format;
-use crate::advise::unwrap::{Layer, Program, Version};
 
 const OPSTREE: &str = "opstree/redis";
 /// The script that created clusters before Redis 5.

@@ -5,9 +5,9 @@
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{Key, Product, Role, turns};
+use crate::advise::extract::Program;
 use crate::advise::messages;
 use crate::advise::parse::Format;
-use crate::advise::unwrap::Program;
 
 const SIGNATURE: Signature = Signature {
     program: Program { name: "serf", images: &["serf"], commands: &["serf agent"] },

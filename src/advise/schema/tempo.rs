@@ -7,8 +7,8 @@ use super::dskit::{self, RingKeys};
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{BuiltInValue, Product, own};
+use crate::advise::extract::{Program, Version};
 use crate::advise::messages;
-use crate::advise::unwrap::{Program, Version};
 use crate::knob::joined;
 use crate::time::Duration;
 

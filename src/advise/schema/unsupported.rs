@@ -1,9 +1,9 @@
 //! Programs whose configuration resembles a supported product's. They are recognized so as not to be mistaken for it.
 
 use super::identify::Signature;
+use crate::advise::extract::Program;
 use crate::advise::messages::{NO_GOSSIP, ONLY_SIMULATED, SCYLLA, UNSUPPORTED};
 use crate::advise::parse::Format;
-use crate::advise::unwrap::Program;
 
 pub const SIGNATURES: &[Signature] = &[
     Signature {

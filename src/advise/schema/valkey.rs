@@ -6,8 +6,8 @@ use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{Product, own};
 use super::redis;
+use crate::advise::extract::{Program, Version};
 use crate::advise::messages;
-use crate::advise::unwrap::{Program, Version};
 
 const SIGNATURE: Signature = Signature {
     program: Program {

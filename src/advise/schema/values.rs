@@ -2,8 +2,8 @@
 
 use super::product::{Product, Role};
 use crate::advise::messages::{self, fill};
-use crate::knob::{Kind, parse_duration};
-use crate::time::Duration;
+use crate::knob::Kind;
+use crate::time::{Duration, parse_duration};
 
 /// Settings whose value 0 disables a memberlist feature, each with the simulator's switch for that feature.
 const OFF_AT_ZERO: [(&str, &str); 4] = [

@@ -6,8 +6,8 @@ mod report;
 
 use crate::advise::{Config, NETWORK_PROFILES, Question, STUDY_METRICS, Search, Stage, Study};
 use crate::cli::args::Advise;
-use crate::cli::each::{SeedResult, Shard};
 use crate::cli::output::write_json;
+use crate::cli::runs_csv::{SeedResult, Shard};
 use crate::cli::sweep::outcomes;
 use crate::cli::{Failure, limits};
 use crate::lab::grid::Cell;

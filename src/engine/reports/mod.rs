@@ -1,8 +1,8 @@
 //! State cards, gauges and graphs of a run. `www/views/reports.d.ts` describes their JSON.
 //!
-//! Only the cluster's progress after each action ([`explain`](crate::explain)) is recorded while a run plays. Any other report reads
-//! the present state, and replays a copy of the run from a checkpoint for anything about the past. Times in queries and
-//! results are microseconds.
+//! Only the cluster's progress after each action ([`explain`](crate::explain)) is recorded while a run plays. Any other
+//! report reads the present state, and replays a copy of the run from a checkpoint for anything about the past. Times
+//! in queries and results are microseconds.
 
 mod broadcast;
 mod cards;

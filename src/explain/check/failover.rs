@@ -85,7 +85,8 @@ pub(crate) fn is_voter_majority(world: &dyn World, server: NodeId, test: &dyn Fn
     2 * voters.iter().filter(|voter| test(**voter)).count() > voters.len()
 }
 
-/// Returns whether the failover in `evaluation` is complete, in progress or stuck. Each side's `reason` must already be set.
+/// Returns whether the failover in `evaluation` is complete, in progress or stuck. Each side's `reason` must already be
+/// set.
 fn conclude(world: &dyn World, sides: &Sides, evaluation: &Evaluation, waiting: Option<Waiting>) -> Convergence {
     match (waiting, evaluation.sides[0].reason) {
         _ if world.tally().up == 0 => Convergence::Never(Reason::NoLiveNodes),

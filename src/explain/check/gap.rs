@@ -57,8 +57,8 @@ impl Graph {
 }
 
 impl Gap {
-    /// Returns the gap in the topology that keeps the remaining nodes in `evaluation` from being informed, if there is one.
-    /// `written` lists the tracked updates that have been written.
+    /// Returns the gap in the topology that keeps the remaining nodes in `evaluation` from being informed, if there is
+    /// one. `written` lists the tracked updates that have been written.
     pub(crate) fn of(written: &[Update], world: &dyn World, sides: &Sides, evaluation: &Evaluation) -> Option<Self> {
         match (written, evaluation.convergence) {
             (_, Convergence::Never(Reason::UpdateLost)) => None,

@@ -25,8 +25,8 @@ pub(crate) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
     if world.settings().nodes <= MAX_NODES_WITH_VIEW_SIZES { world.nodes().map(size).collect() } else { Vec::new() }
 }
 
-/// Builds the [`ViewCounts`] that checks each node's membership view for `goal`. Returns `None` if the goal is not about
-/// membership, if a node that should leave is paused, or if none of the nodes that should return is running.
+/// Builds the [`ViewCounts`] that checks each node's membership view for `goal`. Returns `None` if the goal is not
+/// about membership, if a node that should leave is paused, or if none of the nodes that should return is running.
 pub(crate) fn view_counts(goal: &Goal, world: &dyn World, sides: &Sides) -> Option<ViewCounts> {
     let is_running = |node: &NodeId| world.is_running(*node);
     let (expected, observers, subjects) = match goal {

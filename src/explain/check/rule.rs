@@ -75,9 +75,9 @@ pub(crate) fn deciding(world: &dyn World, report: &Questions, since: &SinceComma
         return Some(rule);
     }
     match question.kind {
-        QuestionKind::Update => last_writer(world, &mechanisms)
-            .or_else(|| pull(world, question, &mechanisms))
-            .or_else(|| gossip_to_dead(report, &mechanisms)),
+        QuestionKind::Update => last_writer(world, mechanisms)
+            .or_else(|| pull(world, question, mechanisms))
+            .or_else(|| gossip_to_dead(report, mechanisms)),
         QuestionKind::Dead | QuestionKind::Split if mechanisms.has_confirmations => confirmations(world, question),
         QuestionKind::Back | QuestionKind::Members if mechanisms.retransmit_limit.is_some() => {
             reunion(world, question, &since.incarnations)

@@ -77,8 +77,8 @@ fn deleted_value(world: &dyn World, removal: Update) -> Option<String> {
     world.short_name(value)
 }
 
-/// Sets `evaluation.convergence`: whether `updates` have reached every node, and if not, what they wait for or why they never
-/// will. `evaluation` must already say which nodes have them.
+/// Sets `evaluation.convergence`: whether `updates` have reached every node, and if not, what they wait for or why they
+/// never will. `evaluation` must already say which nodes have them.
 pub(crate) fn judge_updates(
     world: &dyn World,
     sides: &Sides,
@@ -108,8 +108,8 @@ pub(crate) fn judge_updates(
     evaluation.pending(convergence)
 }
 
-/// Returns the convergence of an update that can still spread, or else that of the latest incomplete one. Each is judged
-/// separately, so that only the nodes that lack that update count as waiting for it.
+/// Returns the convergence of an update that can still spread, or else that of the latest incomplete one. Each is
+/// judged separately, so that only the nodes that lack that update count as waiting for it.
 fn joint_convergence(
     world: &dyn World,
     sides: &Sides,
@@ -285,8 +285,8 @@ fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
     })
 }
 
-/// Sets `evaluation.convergence`: whether all estimates have converged, and if not, what they wait for or why they never will.
-/// `evaluation` must already say which nodes have converged.
+/// Sets `evaluation.convergence`: whether all estimates have converged, and if not, what they wait for or why they
+/// never will. `evaluation` must already say which nodes have converged.
 pub(crate) fn judge_average(world: &dyn World, sides: &Sides, evaluation: Evaluation) -> Evaluation {
     if evaluation.yes == evaluation.total {
         return evaluation.unanimous(world);

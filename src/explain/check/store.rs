@@ -249,7 +249,8 @@ pub(crate) fn client(world: &dyn World, index: usize) -> StoreClient {
     }
 }
 
-/// Adds those of `replicas` that have crashed to the evaluation's totals, because the write is not complete without them.
+/// Adds those of `replicas` that have crashed to the evaluation's totals, because the write is not complete without
+/// them.
 pub(crate) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], evaluation: &mut Evaluation) {
     for node in world.nodes().filter(|node| world.truth(*node) == Truth::Crashed && replicas.contains(node)) {
         evaluation.total += 1;

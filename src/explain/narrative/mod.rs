@@ -1,8 +1,8 @@
 //! Explains how the cluster reacted to an action, as a few steps with their messages, timers and tallies.
 //!
 //! The [`AnswerRecord`] shows when each node made progress, such as receiving an update. In a small cluster, a traced
-//! replay with a [`replay_monitor`] adds the causes. Each such event at one node is an [`incident`]. The [`outline`] picks the
-//! steps from the incidents, and [`marks`] decides what is shown for how long.
+//! replay with a [`replay_monitor`] adds the causes. Each such event at one node is an [`incident`]. The [`outline`]
+//! picks the steps from the incidents, and [`marks`] decides what is shown for how long.
 
 mod claims;
 mod cut;

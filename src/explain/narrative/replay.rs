@@ -16,7 +16,8 @@ const LEAD_MICROS: f64 = 2e6;
 /// The trace goes back at most this far for a pending request. Tracing an older one could exhaust the event budget.
 const MAX_REQUEST_AGE_MICROS: f64 = 60e6;
 
-/// Identifies the question that a [`ReplayMonitor`] was set up for. A paused replay can continue only if this is unchanged.
+/// Identifies the question that a [`ReplayMonitor`] was set up for. A paused replay can continue only if this is
+/// unchanged.
 #[derive(PartialEq)]
 struct Key {
     id: i32,

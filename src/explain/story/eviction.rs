@@ -79,7 +79,8 @@ impl Eviction {
         has_time && world.nodes().any(|node| self.is_counted(world, node) && !self.ever_removed.contains(&node))
     }
 
-    /// Returns whether the command that is about to run removes a subject too, so that further removals may be its doing.
+    /// Returns whether the command that is about to run removes a subject too, so that further removals may be its
+    /// doing.
     pub fn is_superseded(&self, world: &dyn World) -> bool {
         let Command::Custom(next) = &world.commands()[world.executed()].command else { return false };
         let may_remove = matches!(world.intent(&next.deed), Some(Intent::Evict | Intent::Leave));

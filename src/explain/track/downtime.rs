@@ -7,7 +7,8 @@ use crate::explain::output::QuestionAction;
 use crate::sim::query::World;
 use crate::time::{Duration, Instant};
 
-/// Each outage counts until the evaluation is answered, because a shard can have a master while clients are still refused.
+/// Each outage counts until the evaluation is answered, because a shard can have a master while clients are still
+/// refused.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Downtime {
     since: Option<Instant>,

@@ -40,8 +40,8 @@ pub(crate) const RUMOR_ID_OFFSET: i32 = 1 << 30;
 #[derive(Clone)]
 pub(crate) struct Question {
     pub spec: QuestionSpec,
-    /// Each node's current answer. `evaluation.convergence` reliably says whether the cluster has converged, but the rest of it
-    /// may be stale.
+    /// Each node's current answer. `evaluation.convergence` reliably says whether the cluster has converged, but the
+    /// rest of it may be stale.
     evaluation: Evaluation,
     tracker: Tracker,
     pub record: RecordWriter,

@@ -166,8 +166,8 @@ impl Tracker {
         }
     }
 
-    /// Returns `evaluation` with its `convergence` (what the cluster is waiting for) recomputed. The convergence depends on more than
-    /// the nodes' answers, such as messages in flight.
+    /// Returns `evaluation` with its `convergence` (what the cluster is waiting for) recomputed. The convergence
+    /// depends on more than the nodes' answers, such as messages in flight.
     pub fn judge(&self, goal: &Goal, world: &dyn World, sides: &Sides, evaluation: &Evaluation) -> Evaluation {
         match self {
             Self::Updates(updates, _) if !updates.is_empty() => {

@@ -94,9 +94,9 @@ pub const CHALLENGE: Challenge = Challenge {
             label: "Byte budget",
             nodes: 30,
             smallest: 30,
-            // Every node writes, some twice, and then little happens. Sending the whole table fails on bytes: on the total
-            // if it is frequent, and on the size of a message if it is rare. So the deadlines can be generous. A program
-            // that falls silent leaves the restarted node with nothing.
+            // Every node writes, some twice, and then little happens. Sending the whole table fails on bytes: on the
+            // total if it is frequent, and on the size of a message if it is rare. So the deadlines can be generous. A
+            // program that falls silent leaves the restarted node with nothing.
             plan: |plan| {
                 plan.set("loss", "20%");
                 (1..=plan.nodes).for_each(|node| plan.at(1.0 + f64::from(node) / 10.0, &format!("inject {node}")));

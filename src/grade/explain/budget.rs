@@ -1,9 +1,9 @@
 //! Explains why the monitor halted a run: a program error or an exceeded budget, with the amount used.
 
 use super::{query, sending, update};
-use crate::grade::gap::{Violation, time};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
+use crate::grade::violation::{Violation, time};
 use crate::protocol::NodeId;
 use crate::protocols::program::monitor::{Halt, LONG_CHAIN, Monitor, Reason, Sent, Traffic};
 use crate::time::Instant;
@@ -14,7 +14,7 @@ const STORM_LEAD_MICROS: u64 = 500_000;
 const MICROS_PER_SECOND: u64 = 1_000_000;
 
 pub fn halt(run: &Run, Halt { at, node, reason }: &Halt) -> Violation {
-    let gap = match reason {
+    let violation = match reason {
         Reason::Error(error) | Reason::Limit(error) => Violation {
             error_line: run.monitor().error_line,
             ..Violation::at(*node, format!("Node {node} crashed: {error}"), *at)
@@ -30,7 +30,7 @@ pub fn halt(run: &Run, Halt { at, node, reason }: &Halt) -> Violation {
             )
         }
     };
-    Violation { over_budget: !matches!(reason, Reason::Error(_)), ..gap }
+    Violation { over_budget: !matches!(reason, Reason::Error(_)), ..violation }
 }
 
 /// Returns a sentence that compares the cluster's usage from `since` to `at` with the `budget` per node per second.

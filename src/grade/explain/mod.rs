@@ -1,7 +1,8 @@
 //! Finds the first thing that went wrong in a failed run, and the handler call to open the stepper on.
 //!
-//! A check reports a symptom, as a [`Violation`]. [`diagnose`] replays the run with more instruments and adds its [`Cause`].
-//! Every sentence states a recorded fact. Each starts with a capital, because the page translates sentence by sentence.
+//! A check reports a symptom, as a [`Violation`]. [`diagnose`] replays the run with more instruments and adds its
+//! [`Cause`]. Every sentence states a recorded fact. Each starts with a capital, because the page translates sentence
+//! by sentence.
 
 mod budget;
 mod global;
@@ -12,8 +13,8 @@ pub(super) use budget::{halt, heaviest};
 pub(super) use variable::members;
 
 use super::Plan;
-use super::gap::{Symptom, Violation};
 use super::run::Run;
+use super::violation::{Symptom, Violation};
 use crate::grade::stepper::{CallQuery, Focus};
 use crate::protocol::NodeId;
 use crate::protocols::program::monitor::{Call, Monitor, Sent, Trigger};
@@ -38,30 +39,34 @@ impl Cause {
     }
 }
 
-/// Replays a run that ended with `gap` at `ended`. Returns the gap with its cause, and what its node last printed.
+/// Replays a run that ended with `violation` at `ended`. Returns the violation with its cause, and what its node last
+/// printed.
 pub(super) fn diagnose(
     plan: &Plan,
-    gap: Violation,
+    violation: Violation,
     ended: Instant,
 ) -> Result<(Violation, Option<Vec<String>>), Problems> {
-    let Some(variable) = gap.symptom.variable() else { return Ok((gap, None)) };
+    let Some(variable) = violation.symptom.variable() else { return Ok((violation, None)) };
     let mut run = Run::start(plan)?;
     let suspects = global::suspects(run.program().code(), variable);
-    let watched = [gap.node].into_iter().chain(gap.news.map(|update| update.subject)).collect();
+    let watched = [violation.node].into_iter().chain(violation.news.map(|update| update.subject)).collect();
     run.watch(Watch::new(watched, variable, suspects.iter().map(|suspect| suspect.line).collect()));
-    if let Some(update) = gap.news {
-        run.install(Probe::targeting(gap.node, update));
+    if let Some(update) = violation.news {
+        run.install(Probe::targeting(violation.node, update));
     }
-    run.advance(if let Symptom::Late(deadline) = gap.symptom { deadline } else { ended });
-    let (cause, is_not_stored) = match (gap.news, gap.symptom) {
-        (Some(update), _) => update::cause(&run, gap.node, update),
+    run.advance(if let Symptom::Late(deadline) = violation.symptom { deadline } else { ended });
+    let (cause, is_not_stored) = match (violation.news, violation.symptom) {
+        (Some(update), _) => update::cause(&run, violation.node, update),
         (None, Symptom::Repeated(message)) => (variable::ignored_reply(&run, message), false),
-        (None, symptom) => (variable::cause(&run, gap.node, symptom), true),
+        (None, symptom) => (variable::cause(&run, violation.node, symptom), true),
     };
     let cause = global::revise(&run, &suspects, cause, is_not_stored);
-    let (node, at) = cause.scene.map_or((gap.node, gap.at), |(node, at)| (node, Some(at)));
-    let says = [vec![gap.says.clone()], cause.sentences].concat().join(" ");
-    Ok((Violation { node, at, says, call: cause.call.or(gap.call.clone()), ..gap }, Some(run.printed(node))))
+    let (node, at) = cause.scene.map_or((violation.node, violation.at), |(node, at)| (node, Some(at)));
+    let says = [vec![violation.says.clone()], cause.sentences].concat().join(" ");
+    Ok((
+        Violation { node, at, says, call: cause.call.or(violation.call.clone()), ..violation },
+        Some(run.printed(node)),
+    ))
 }
 
 /// Builds a stepper query that selects exactly this handler call.

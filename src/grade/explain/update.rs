@@ -4,9 +4,9 @@
 //! therefore say that no message was sent or received, but never that the update was not.
 
 use super::{Cause, deciding, last_tick, query, sending};
-use crate::grade::gap::{time, versioned};
 use crate::grade::run::Run;
 use crate::grade::stepper::{CallQuery, Focus};
+use crate::grade::violation::{time, versioned};
 use crate::observe::Fate;
 use crate::protocol::{Knowledge, NodeId, Update};
 use crate::protocols::program::key;

@@ -1,9 +1,9 @@
 //! Uses a watched node's calls to explain a wrong `alive` or `average`, or a message that broke a required silence.
 
 use super::{Cause, deciding, last_tick, query};
-use crate::grade::gap::{Symptom, time};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
+use crate::grade::violation::{Symptom, time};
 use crate::protocol::NodeId;
 use crate::protocols::program::monitor::{Call, Monitor, Sent, Trigger};
 use crate::protocols::program::watch::Observation;

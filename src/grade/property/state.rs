@@ -1,9 +1,9 @@
 //! Checks on the nodes' variables. Each returns the first violation.
 
 use crate::grade::explain::{members, query};
-use crate::grade::gap::{Symptom, Violation, time, versioned};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
+use crate::grade::violation::{Symptom, Violation, time, versioned};
 use crate::protocol::{Knowledge, NodeId, Update};
 use crate::protocols::program::{news, one_line};
 use crate::time::{Duration, Instant};

@@ -1,9 +1,9 @@
 //! Checks on the messages that the nodes have sent. Each returns the first violation.
 
 use crate::grade::explain::{heaviest, query, sending};
-use crate::grade::gap::{Symptom, Violation, time, versioned};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
+use crate::grade::violation::{Symptom, Violation, time, versioned};
 use crate::protocol::NodeId;
 use crate::protocols::program::key;
 use crate::protocols::program::monitor::{Change, Sent};

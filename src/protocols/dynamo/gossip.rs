@@ -256,7 +256,7 @@ impl Dynamo {
 impl Node {
     /// Stores an update if it is newer than the local version, and updates the membership digest.
     pub(super) fn learn(&mut self, ctx: &mut Ctx<'_>, entry: UpdateEntry, from: NodeId, means: Means) {
-        let Some(replaced) = self.notes.take(&entry, Keys::ONE, 0, ()) else { return ctx.knew_it() };
+        let Some(replaced) = self.notes.store_if_newer(&entry, Keys::ONE, 0, ()) else { return ctx.knew_it() };
         ctx.mark("merge").newer(entry.update, replaced.version());
         self.digest ^= note_digest(entry.update) ^ replaced.0.map_or(0, |row| note_digest(row.update));
         ctx.note(Note::Learned { update: entry.update, held: replaced.version(), from, means });

@@ -135,7 +135,8 @@ pub struct Node {
     slots: Rc<Slots>,
     /// The cluster state as this node sees it, which determines whether it serves clients.
     state: state::State,
-    /// The replication offset. `last_replicated` is when this node last received replication traffic or, as a master, sent it.
+    /// The replication offset. `last_replicated` is when this node last received replication traffic or, as a master,
+    /// sent it.
     offset: u32,
     last_replicated: Millis,
     /// When this node began waiting for a full sync, or `None` once it has the data.

@@ -77,7 +77,8 @@ pub struct PeerTable {
 }
 
 impl PeerTable {
-    /// Creates tables for `nodes` nodes. The first `present` know each other, with the entries that `peer_entry` returns.
+    /// Creates tables for `nodes` nodes. The first `present` know each other, with the entries that `peer_entry`
+    /// returns.
     pub fn new(nodes: u32, present: u32, peer_entry: impl Fn(NodeId) -> PeerEntry) -> Self {
         let mut views = Views::default();
         views.init_each(nodes, present, peer_entry);

@@ -217,7 +217,7 @@ impl Riak {
 impl Node {
     /// Applies a metadata update, and returns whether it was new.
     fn learn(&mut self, ctx: &mut Ctx<'_>, entry: UpdateEntry, from: NodeId, means: Means) -> bool {
-        let Some(replaced) = self.metadata.take(&entry, Keys::ONE, 0, ()) else {
+        let Some(replaced) = self.metadata.store_if_newer(&entry, Keys::ONE, 0, ()) else {
             ctx.mark("newer").not_newer(entry.update, || self.metadata.version(entry.update.subject));
             ctx.knew_it();
             return false;

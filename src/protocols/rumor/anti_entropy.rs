@@ -1,6 +1,6 @@
 //! The optional anti-entropy that backs up the rumor, and the expiry of tombstones.
 
-use super::spread::is_news;
+use super::spread::learned_this_round;
 use super::{Message, Node, RumorOf, Timer};
 use crate::kit::content::Payload;
 use crate::kit::repair;
@@ -21,7 +21,7 @@ impl<V: Payload> RumorOf<V> {
         }
         let mut needed = false;
         for entry in message.updates() {
-            if self.learn(node, ctx, entry, from, Means::Repair) || is_news(node, ctx, entry.update) {
+            if self.learn(node, ctx, entry, from, Means::Repair) || learned_this_round(node, ctx, entry.update) {
                 needed = true;
                 ctx.note(Note::Needed(entry.update));
             }
@@ -40,7 +40,7 @@ impl<V: Payload> RumorOf<V> {
     pub(super) fn purge(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         for row in node.table.purge(ctx.now, self.grace) {
             ctx.note(Note::Forgot(row.update));
-            if row.mark.hot {
+            if row.state.hot {
                 ctx.note(Note::Spreading(false));
             }
         }

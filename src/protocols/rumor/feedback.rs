@@ -1,4 +1,5 @@
-//! Feedback: a receiver says whether it needed a rumor, and only contacts that were not needed count toward the stop rule.
+//! Feedback: a receiver says whether it needed a rumor, and only contacts that were not needed count toward the stop
+//! rule.
 
 use super::{Node, RumorOf, RumorState, Stop, UpdateFeedback};
 use crate::kit::content::Payload;
@@ -26,10 +27,10 @@ impl<V: Payload> RumorOf<V> {
     ) {
         for UpdateFeedback { update, needed } in items {
             let row = node.table.row_mut(update.subject);
-            let Some(row) = row.filter(|row| row.update.version == update.version && row.mark.hot) else { continue };
+            let Some(row) = row.filter(|row| row.update.version == update.version && row.state.hot) else { continue };
             match (asked, needed) {
-                (true, true) => row.mark.feedback |= super::WANTED,
-                (true, false) => row.mark.feedback |= super::UNWANTED,
+                (true, true) => row.state.feedback |= super::WANTED,
+                (true, false) => row.state.feedback |= super::UNWANTED,
                 (false, true) => self.reset_counter(row),
                 (false, false) => self.count_toward_stop(row, ctx),
             }
@@ -41,8 +42,8 @@ impl<V: Payload> RumorOf<V> {
         if self.mode == Direction::Push || !self.uses_feedback() {
             return;
         }
-        for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
-            let feedback = std::mem::take(&mut row.mark.feedback);
+        for row in node.table.rows_mut().iter_mut().filter(|row| row.state.hot) {
+            let feedback = std::mem::take(&mut row.state.feedback);
             match (feedback & super::WANTED != 0, feedback & super::UNWANTED != 0) {
                 (true, _) => self.reset_counter(row),
                 (false, true) => self.count_toward_stop(row, ctx),
@@ -53,7 +54,7 @@ impl<V: Payload> RumorOf<V> {
 
     fn reset_counter(&self, row: &mut Row<RumorState, V>) {
         if self.reset {
-            row.mark.count = 0;
+            row.state.count = 0;
         }
     }
 }

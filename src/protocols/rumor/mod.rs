@@ -84,7 +84,7 @@ enum Stop {
 pub struct Node<V = ()> {
     table: Table<RumorState, V>,
     /// Incoming contacts since this node's last round, counted toward the connection limit.
-    taken: u16,
+    incoming_contacts: u16,
     /// How many more peers this node may try in this round after a `Busy` reply.
     hunts: u16,
     /// The number of local writes. Kept outside the table, so that purging a tombstone does not reset the version.
@@ -93,7 +93,7 @@ pub struct Node<V = ()> {
 
 impl<V> Default for Node<V> {
     fn default() -> Self {
-        Self { table: Table::default(), taken: 0, hunts: 0, writes: 0 }
+        Self { table: Table::default(), incoming_contacts: 0, hunts: 0, writes: 0 }
     }
 }
 
@@ -234,7 +234,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
         if how == Start::Recovered && self.stop != Stop::Never {
             ctx.mark("restart");
             // The hot flags are not persisted, so a restarted node stops spreading its updates.
-            for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
+            for row in node.table.rows_mut().iter_mut().filter(|row| row.state.hot) {
                 spread::stop_spreading(row, ctx);
             }
         }
@@ -368,14 +368,14 @@ impl<V: Payload> Protocol for RumorOf<V> {
     fn knowledge(&self, node: &Node<V>, update: Update) -> Knowledge {
         match node.table.row(update.subject) {
             Some(row) if row.update.version < update.version => Knowledge::Susceptible,
-            Some(row) if row.mark.hot => Knowledge::Infective,
+            Some(row) if row.state.hot => Knowledge::Infective,
             Some(_) => Knowledge::Removed,
             None => Knowledge::Susceptible,
         }
     }
 
     fn spreading(&self, node: &Node<V>) -> u32 {
-        node.table.rows().iter().filter(|row| row.mark.hot).count() as u32
+        node.table.rows().iter().filter(|row| row.state.hot).count() as u32
     }
 
     fn reporter(&self) -> &dyn Reporter<Self> {
@@ -385,13 +385,13 @@ impl<V: Payload> Protocol for RumorOf<V> {
     fn view(&self, node: &Node<V>) -> View {
         let known = |row: &Row<RumorState, V>| {
             let left = match self.stop {
-                Stop::Sends(_) | Stop::Counter(_) | Stop::Received(_) if !row.mark.hot => Some(0),
+                Stop::Sends(_) | Stop::Counter(_) | Stop::Received(_) if !row.state.hot => Some(0),
                 Stop::Sends(limit) | Stop::Counter(limit) | Stop::Received(limit) => {
-                    Some(limit.saturating_sub(u32::from(row.mark.count)))
+                    Some(limit.saturating_sub(u32::from(row.state.count)))
                 }
                 Stop::Never | Stop::Coin(_) => None,
             };
-            Known { left, ..Known::new(row.update, row.mark.hot) }
+            Known { left, ..Known::new(row.update, row.state.hot) }
         };
         let facts = crate::report::Fact::pairs(self.facts(node));
         View { known: node.table.rows().iter().map(known).collect(), facts }
@@ -443,7 +443,7 @@ impl Rumor {
     /// Returns the two states that a node can have on the fast path: without, and with, the first update of `writer`.
     fn plain_nodes(&self, writer: NodeId) -> (Node, Node) {
         let mut knowing = Node::default();
-        knowing.table.take(&UpdateEntry::from(Update { subject: writer, version: 1 }), Keys::ONE, 0, HOT);
+        knowing.table.store_if_newer(&UpdateEntry::from(Update { subject: writer, version: 1 }), Keys::ONE, 0, HOT);
         (Node::default(), knowing)
     }
 

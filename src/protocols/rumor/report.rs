@@ -43,9 +43,9 @@ impl<V: Payload> RumorOf<V> {
     /// Returns "Sent 3 of 7" for the shared value, and for each other update that the node is spreading.
     fn send_facts(&self, node: &Node<V>) -> Vec<Fact> {
         let Some(limit) = self.send_limit() else { return Vec::new() };
-        let rows = node.table.rows().iter().filter(|row| row.mark.hot || row.update.subject == NodeId::NOBODY);
+        let rows = node.table.rows().iter().filter(|row| row.state.hot || row.update.subject == NodeId::NOBODY);
         let facts = rows.map(|row| {
-            let sent = row.mark.count;
+            let sent = row.state.count;
             let fact = Fact::new("sent", "Sent", format!("{sent} of {limit}"));
             fact.with_numbers([f64::from(sent), f64::from(limit)]).about(row.update.subject)
         });
@@ -71,15 +71,15 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
     fn facts(&self, node: &Node<V>) -> Vec<Fact> {
         let rows = node.table.rows().iter();
         let value = writes::value_text(&node.table).map(|value| Fact::new("value", "Value", value));
-        let counters = rows.filter(|row| row.mark.hot && self.stop != Stop::Never).map(|row| {
+        let counters = rows.filter(|row| row.state.hot && self.stop != Stop::Never).map(|row| {
             let label = format!("Stop counter for {}:{}", row.update.subject, row.update.version);
-            Fact::number("stop-counter", &label, row.mark.count).about(row.update.subject)
+            Fact::number("stop-counter", &label, row.state.count).about(row.update.subject)
         });
         value.into_iter().chain(counters).chain(self.send_facts(node)).collect()
     }
 
     fn send_counts(&self, node: &Node<V>) -> Vec<(Update, u32)> {
-        node.table.rows().iter().map(|row| (row.update, u32::from(row.mark.count))).collect()
+        node.table.rows().iter().map(|row| (row.update, u32::from(row.state.count))).collect()
     }
 
     fn captions(&self) -> &'static [Caption] {
@@ -103,7 +103,7 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
     }
 
     fn state(&self, node: &Node<V>) -> Option<Card> {
-        let hot = node.table.rows().iter().filter(|row| row.mark.hot);
+        let hot = node.table.rows().iter().filter(|row| row.state.hot);
         let items: Vec<_> = hot.map(|row| Item::write(row.update)).collect();
         let spreading = (!items.is_empty()).then(|| Row { section: Section::Details, ..Row::new("Spreading", items) });
         Some(cards::table(&node.table, Keys::ONE).with(spreading))

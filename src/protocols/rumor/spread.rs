@@ -1,4 +1,6 @@
 //! The rumor rule: whom a node contacts in a round, what it does with a rumor that it receives, and when it stops.
+//!
+//! Under feedback, a node loses interest only when a peer already knew the rumor: see `feedback.rs`.
 
 use super::{COLD, HOT, Message, Node, RumorOf, RumorState, Stop, UpdateFeedback};
 use crate::kit::content::Payload;
@@ -100,10 +102,10 @@ impl<V: Payload> RumorOf<V> {
         from: NodeId,
         entry: &UpdateEntry<V>,
     ) -> bool {
-        let needed = self.learn(node, ctx, entry, from, Means::Rumor) || is_news(node, ctx, entry.update);
+        let needed = self.learn(node, ctx, entry, from, Means::Rumor) || learned_this_round(node, ctx, entry.update);
         if let Stop::Received(_) = self.stop
             && let Some(row) = node.table.row_mut(entry.update.subject)
-            && row.mark.hot
+            && row.state.hot
             && row.update == entry.update
         {
             self.count_toward_stop(row, ctx);
@@ -127,9 +129,9 @@ impl<V: Payload> RumorOf<V> {
         means: Means,
     ) -> bool {
         let hot = means != Means::Repair || self.stop == Stop::Never;
-        let mark = if hot { HOT } else { COLD };
+        let state = if hot { HOT } else { COLD };
         let round = ctx.sync_round.unwrap_or(0);
-        let Some(replaced) = node.table.take(entry, Keys::ONE, round, mark) else {
+        let Some(replaced) = node.table.store_if_newer(entry, Keys::ONE, round, state) else {
             ctx.mark("newer").not_newer(entry.update, || node.table.version(entry.update.subject));
             return false;
         };
@@ -138,7 +140,7 @@ impl<V: Payload> RumorOf<V> {
         ctx.mark("start").holds(hot);
         ctx.mark("spread").flag(hot);
         ctx.mark("store").newer(entry.update, held);
-        let was_hot = replaced.0.is_some_and(|row| row.mark.hot);
+        let was_hot = replaced.0.is_some_and(|row| row.state.hot);
         if was_hot != hot {
             ctx.note(Note::Spreading(hot));
         }
@@ -153,16 +155,16 @@ impl<V: Payload> RumorOf<V> {
     pub(super) fn count_toward_stop(&self, row: &mut Row<RumorState, V>, ctx: &mut Context<'_, Self>) {
         // The count saturates at 255 unless the send limit is higher. The state hashes of saved runs depend on this.
         let ceiling = if let Stop::Sends(limit) = self.stop { limit.max(255) } else { 255 };
-        row.mark.count += u16::from(u32::from(row.mark.count) < ceiling);
+        row.state.count += u16::from(u32::from(row.state.count) < ceiling);
         let stops = match self.stop {
             Stop::Never => false,
-            Stop::Counter(limit) | Stop::Sends(limit) | Stop::Received(limit) => u32::from(row.mark.count) >= limit,
+            Stop::Counter(limit) | Stop::Sends(limit) | Stop::Received(limit) => u32::from(row.state.count) >= limit,
             Stop::Coin(k) => ctx.dice.below(k) == 0,
         };
         if stops {
             match self.stop {
                 Stop::Counter(k) | Stop::Sends(k) | Stop::Received(k) if k > 1 => {
-                    ctx.mark("stop").numbers(row.mark.count, k)
+                    ctx.mark("stop").numbers(row.state.count, k)
                 }
                 _ => ctx.mark("stop"),
             };
@@ -173,7 +175,7 @@ impl<V: Payload> RumorOf<V> {
     /// Counts one send of each hot update toward the stop rule. Used by the rules that ignore feedback.
     pub(super) fn count_send(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         let sync_round = ctx.sync_round;
-        for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot && !is_fresh(row, sync_round)) {
+        for row in node.table.rows_mut().iter_mut().filter(|row| row.state.hot && !is_fresh(row, sync_round)) {
             self.count_toward_stop(row, ctx);
         }
     }
@@ -196,8 +198,8 @@ impl<V: Payload> RumorOf<V> {
         if self.limit == 0 {
             return true;
         }
-        node.taken = node.taken.saturating_add(1);
-        u32::from(node.taken) <= self.limit
+        node.incoming_contacts = node.incoming_contacts.saturating_add(1);
+        u32::from(node.incoming_contacts) <= self.limit
     }
 
     /// Tries another peer after a `Busy` reply, if the node has tries left in this round.
@@ -213,13 +215,13 @@ impl<V: Payload> Node<V> {
     /// Resets the counts of the connection limit.
     #[inline(always)]
     fn begin_round(&mut self, hunts: u32) {
-        self.taken = 0;
+        self.incoming_contacts = 0;
         self.hunts = hunts as u16;
     }
 
     #[inline(always)]
     fn has_hot_rumor(&self) -> bool {
-        self.table.rows().iter().any(|row| row.mark.hot)
+        self.table.rows().iter().any(|row| row.state.hot)
     }
 }
 
@@ -232,7 +234,7 @@ pub(super) fn is_fresh<V>(row: &Row<RumorState, V>, sync_round: Option<u32>) -> 
 /// Returns `true` if the node learned `update` earlier in this synchronous round, so a duplicate still counts as
 /// needed.
 #[inline]
-pub(super) fn is_news<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>, update: Update) -> bool {
+pub(super) fn learned_this_round<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>, update: Update) -> bool {
     let fresh = |row: &Row<RumorState, V>| is_fresh(row, ctx.sync_round) && row.update == update;
     ctx.sync_round.is_some() && node.table.row(update.subject).is_some_and(fresh)
 }
@@ -240,11 +242,11 @@ pub(super) fn is_news<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>,
 /// Returns the hot updates that the node may send now.
 #[inline(always)]
 pub(super) fn hot<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>) -> Updates<V> {
-    let entry = node.table.rows().iter().filter(|row| row.mark.hot && !is_fresh(row, ctx.sync_round));
+    let entry = node.table.rows().iter().filter(|row| row.state.hot && !is_fresh(row, ctx.sync_round));
     entry.map(Row::entry).collect()
 }
 
 pub(super) fn stop_spreading<V: Payload>(row: &mut Row<RumorState, V>, ctx: &mut Context<'_, RumorOf<V>>) {
-    row.mark.hot = false;
+    row.state.hot = false;
     ctx.note(Note::Spreading(false));
 }

@@ -97,7 +97,7 @@ impl Serf {
             return false;
         }
         let update = event.update;
-        if let Some(replaced) = node.heard.take(&UpdateEntry::from(update), Keys::ONE, 0, ()) {
+        if let Some(replaced) = node.heard.store_if_newer(&UpdateEntry::from(update), Keys::ONE, 0, ()) {
             ctx.note(Note::Learned { update, held: replaced.version(), from, means });
             if means != Means::Own {
                 ctx.note(Note::Needed(update));

@@ -145,7 +145,7 @@ impl Swim {
     /// Stores a user update and queues it for rebroadcast, if it is new. Returns whether it was. The caller must flush
     /// the queue.
     fn take_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means) -> bool {
-        let Some(replaced) = node.heard.take(&UpdateEntry::from(update), Keys::ONE, 0, ()) else {
+        let Some(replaced) = node.heard.store_if_newer(&UpdateEntry::from(update), Keys::ONE, 0, ()) else {
             ctx.mark("update").not_newer(update, || node.heard.version(update.subject));
             return false;
         };

@@ -256,8 +256,8 @@ fn prefetch_node(node: &Node) {
     node.suspicions.prefetch_last(if node.dead_members.is_empty() { 1 } else { 12 });
 }
 
-/// Returns whether the membership update `update` repeats an accusation that was already counted. This is common during a
-/// failure.
+/// Returns whether the membership update `update` repeats an accusation that was already counted. This is common during
+/// a failure.
 #[inline(always)]
 fn is_repeated(node: &Node, held: MemberState, update: MemberUpdate) -> bool {
     let is_held = (held.code() == update.member_state().code()) & held.is_suspect();

@@ -2,11 +2,10 @@
 
 use super::rules::{BUSY, NODES, begin, setup};
 use crate::engine::reports::code::{CodeTrace, LineValue, LineView, ListingView};
-use crate::knob::parse_duration;
 use crate::protocol::NodeId;
 use crate::registry::Registry;
 use crate::report::listing::Relation;
-use crate::time::Instant;
+use crate::time::{Instant, parse_duration};
 
 /// Checks that each highlighted condition agrees with its operands, and that the highlighted lines follow one path
 /// through each `if`.

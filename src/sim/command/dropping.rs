@@ -12,12 +12,12 @@
 //! A message is identified by its arrival time, because the event queue knows that whichever observer is in use.
 
 use super::Selection;
-use crate::knob::{Problem, parse_duration};
+use crate::knob::Problem;
 use crate::observe::Observer;
 use crate::observe::event::Delivery;
 use crate::protocol::{MessageKind, NodeId, Protocol};
 use crate::sim::{DeliveryCondition, QueuedEvent, Simulation};
-use crate::time::Instant;
+use crate::time::{Instant, parse_duration};
 
 const SENT_BY_COMMAND: &str = "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
 

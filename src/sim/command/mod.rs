@@ -25,8 +25,8 @@ mod selection;
 pub mod view;
 
 use crate::ids::NodeId;
-use crate::knob::{Latency, Problem, nearest, parse_duration, parse_latency};
-use crate::time::{Duration, Instant};
+use crate::knob::{Latency, Problem, nearest, parse_latency};
+use crate::time::{Duration, Instant, parse_duration};
 use std::fmt;
 use std::rc::Rc;
 

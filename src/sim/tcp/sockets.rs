@@ -80,7 +80,8 @@ impl Sockets {
         Self { present, ..Self::default() }
     }
 
-    /// Returns the socket for stream `id`, or `None` if the sender's process, of generation `process_epoch`, has never had one.
+    /// Returns the socket for stream `id`, or `None` if the sender's process, of generation `process_epoch`, has never
+    /// had one.
     #[inline]
     pub fn get(&self, id: StreamId, process_epoch: u16) -> Option<Socket> {
         if let Some(socket) = self.changed.get(id.from.index()).and_then(|row| row.get(key(id))) {

@@ -4,9 +4,8 @@
 
 use super::{begin, follow, views};
 use gossip_workshop::engine::reports::code::{LineValue, LineView};
-use gossip_workshop::knob::parse_duration;
 use gossip_workshop::registry::contract::check_conditions;
-use gossip_workshop::time::{Duration, Instant};
+use gossip_workshop::time::{Duration, Instant, parse_duration};
 use std::path::Path;
 
 fn describe_value(LineValue { kind, nodes, texts, numbers, .. }: &LineValue) -> String {

@@ -69,7 +69,7 @@ fn silence(run: &mut dyn Engine, observer: u32, subject: u32) -> f64 {
     let answer = run.log(0, usize::MAX).last().expect("an answer").text.clone();
     let said = answer.split(&format!(" {subject} (up, last heartbeat ")).nth(1).expect(&answer);
     let said = said.split(" ago").next().expect(&answer);
-    gossip_workshop::knob::parse_duration(said).expect(said).seconds()
+    gossip_workshop::time::parse_duration(said).expect(said).seconds()
 }
 
 /// With three nodes, heartbeats arrive once a second. Conviction takes 18.42 intervals at threshold 8 and 27.63 at 12,

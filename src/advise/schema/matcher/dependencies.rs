@@ -1,12 +1,13 @@
 //! Lists every setting that an answer depends on, as read from the input or as assumed.
 
 use super::{Matcher, knob_of};
+use crate::advise::extract::{Entry, Version};
 use crate::advise::messages::{self, fill};
 use crate::advise::schema::product::{Key, Role};
 use crate::advise::schema::reading::{Fate, GOSSIP_SWITCH};
 use crate::advise::schema::values::{boolean, go_duration};
-use crate::advise::unwrap::{Entry, Version};
-use crate::knob::{Kind, parse_duration};
+use crate::knob::Kind;
+use crate::time::parse_duration;
 use serde::Serialize;
 
 /// The settings that largely decide how soon a crash is detected, or whether a replica takes over.

@@ -1,9 +1,9 @@
 //! Determines the product's deployment tool and version from the input.
 
 use super::Matcher;
+use crate::advise::extract::{Entry, Tool, Version};
 use crate::advise::messages::{self, fill};
 use crate::advise::schema::identify::Overrides;
-use crate::advise::unwrap::{Entry, Tool, Version};
 
 /// The keys of Helm values under which `image.tag` or `tag` is the product's own.
 const IMAGE_OWNERS: [&str; 6] = ["values", "valuesObject", "speaker", "alertmanagerSpec", "redisCluster", "global"];
@@ -48,8 +48,8 @@ impl Matcher<'_> {
         images.chain(written).chain(self.installed_version()).collect()
     }
 
-    /// The version in the name of a release's archive, or else in a variable such as `CASSANDRA_VERSION`. Returns `None`
-    /// if there are several.
+    /// The version in the name of a release's archive, or else in a variable such as `CASSANDRA_VERSION`. Returns
+    /// `None` if there are several.
     fn installed_version(&self) -> Option<Version> {
         // Beside a chart, the variable may hold the chart's version, and the archive may provide only the client.
         if self.launches().any(|launch| launch.is_chart) {

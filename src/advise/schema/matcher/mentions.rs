@@ -4,10 +4,10 @@
 
 use super::strays::MIN_DISTINCTIVE;
 use super::{Matcher, Source, knob_of};
+use crate::advise::extract::Entry;
 use crate::advise::messages::{self, fill};
 use crate::advise::parse::UNRESOLVED;
 use crate::advise::schema::values::{boolean, go_duration, letters};
-use crate::advise::unwrap::Entry;
 use crate::text::escape_controls;
 use std::collections::BTreeSet;
 

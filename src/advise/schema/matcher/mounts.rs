@@ -1,7 +1,7 @@
 //! Finds configuration and scripts that are mounted or copied into the product's container, but are not in the input.
 
 use super::Matcher;
-use crate::advise::unwrap::{Entry, File, Origin};
+use crate::advise::extract::{Entry, File, Origin};
 
 /// The keys, flags and instructions whose values are mounts, in lowercase.
 const MOUNT_KEYS: &str =

@@ -2,9 +2,9 @@
 //!
 //! Checked against `clusterManagerCommandCreate` in redis-cli, and `GetReplicaCounts` in OT-CONTAINER-KIT/redis-operator.
 
+use crate::advise::extract::Tool;
 use crate::advise::messages::{self, fill};
 use crate::advise::schema::matcher::{Dependency, Matcher};
-use crate::advise::unwrap::Tool;
 
 /// The flag that stands for the replica count in answers and links.
 pub const REPLICAS_FLAG: &str = "--cluster-replicas";

@@ -104,10 +104,10 @@ impl Violation {
 
     /// Returns whether `other` is the same kind of failure, by comparing the messages without their numbers.
     pub(super) fn resembles(&self, other: &Self) -> bool {
-        let words = |gap: &Self| {
+        let words = |violation: &Self| {
             // For a traffic failure, compare only the first sentence: which budget runs out first depends on size.
-            let compared = if gap.onset.is_some() { gap.says.split(". ").next() } else { None };
-            compared.unwrap_or(&gap.says).replace(|c: char| c.is_ascii_digit(), "")
+            let compared = if violation.onset.is_some() { violation.says.split(". ").next() } else { None };
+            compared.unwrap_or(&violation.says).replace(|c: char| c.is_ascii_digit(), "")
         };
         self.news.is_some() == other.news.is_some() && words(self) == words(other)
     }

@@ -72,8 +72,9 @@ pub fn split_skipped(files: &[File]) -> (Vec<File>, Vec<&str>) {
     (read.into_iter().cloned().collect(), names)
 }
 
-/// Unwraps `files` in order. Returns a message for the user if they exceed a limit or cannot be read.
-pub fn unwrap(files: &[File], programs: &[Program]) -> Result<Input, String> {
+/// Extracts the settings from `files`, in order. Returns a message for the user if they exceed a limit or cannot be
+/// read.
+pub fn extract(files: &[File], programs: &[Program]) -> Result<Input, String> {
     if files.iter().map(|file| file.text.len()).sum::<usize>() > MAX_INPUT_BYTES {
         return Err(messages::TOO_LARGE.to_string());
     }
