@@ -19,7 +19,7 @@ const MIN_RUNS: usize = 3;
 /// The number of crash runs for a first estimate.
 const FIRST: usize = 20;
 /// The number of idle runs, which measure traffic.
-const CALMS: usize = 3;
+const IDLE_RUNS: usize = 3;
 /// The number of pause runs, which measure false positives.
 const PAUSES: usize = 20;
 /// The number of runs in the first, quick test of a candidate change.
@@ -156,12 +156,12 @@ impl Found {
         let summary = |rows: &[Row], column: usize| {
             Summary::of(rows.iter().map(|row| row[column]).filter(|value| !value.is_nan()).collect())
         };
-        let false_positive_rate = self.pause.iter().filter(|row| row[2] > 0.0).count();
+        let false_positives = self.pause.iter().filter(|row| row[2] > 0.0).count();
         Answer {
             detect_all: summary(&self.crash, 0),
             bytes_rate: summary(&self.idle, 1),
             false_verdicts: summary(&self.pause, 2),
-            false_positive_rate: (!self.pause.is_empty()).then(|| false_positive_rate as f64 / self.pause.len() as f64),
+            false_positive_rate: (!self.pause.is_empty()).then(|| false_positives as f64 / self.pause.len() as f64),
             delay_last: summary(&self.crash, 3),
         }
     }
@@ -206,9 +206,10 @@ impl<'a> Search<'a> {
     /// Returns the next runs to execute, or `None` when the search is complete.
     pub fn next(&self) -> Option<Stage> {
         let now = &self.found[0];
-        let [first, calms, pauses] = [FIRST, CALMS, PAUSES].map(|runs| scaled_runs(runs, self.question.members));
+        let [first, idle_runs, pauses] =
+            [FIRST, IDLE_RUNS, PAUSES].map(|runs| scaled_runs(runs, self.question.members));
         let first = (Event::Crash, first.min(self.crashes));
-        let own = [first, (Event::Idle, calms), (Event::Pause, pauses), (Event::Crash, self.crashes)];
+        let own = [first, (Event::Idle, idle_runs), (Event::Pause, pauses), (Event::Crash, self.crashes)];
         let own = own.into_iter().find_map(|(event, runs)| self.stage(event, vec![0], runs));
         // If the median run never detects the crash everywhere, assume a problem that tuning cannot fix.
         if own.is_some() || median_detection(&now.crash) == f64::INFINITY {
@@ -218,8 +219,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the conclusions so far.
-    #[doc(alias = "conclusions")]
-    pub fn told(&self) -> Conclusions {
+    pub fn conclusions(&self) -> Conclusions {
         let advice = self.recommendation().ok().flatten().map(|variant| {
             let (change, answer) = (self.changes[variant - 1].clone(), self.found[variant].answer());
             Advice {
@@ -240,7 +240,7 @@ impl<'a> Search<'a> {
     /// Returns the variant to recommend, if any, once its traffic is measured. `Err` holds the runs still needed.
     fn recommendation(&self) -> Result<Option<usize>, Stage> {
         let best = self.best()?;
-        self.require_runs(Event::Idle, best.into_iter().collect(), CALMS)?;
+        self.require_runs(Event::Idle, best.into_iter().collect(), IDLE_RUNS)?;
         Ok(best)
     }
 
@@ -355,8 +355,8 @@ mod tests {
                 search.take(stage.event, variant, vec![row; stage.runs as usize]);
             }
         }
-        assert_eq!(search.told().answer.detect_all.unwrap().count, 50);
-        let Conclusions { advice, fixed, .. } = search.told();
+        assert_eq!(search.conclusions().answer.detect_all.unwrap().count, 50);
+        let Conclusions { advice, fixed, .. } = search.conclusions();
         advice.or(fixed).map(|advice| advice.change)
     }
 

@@ -95,7 +95,7 @@ impl<'a> Study<'a> {
 
     /// Returns the results so far.
     pub fn findings(&self) -> Findings {
-        let Conclusions { answer, advice, fixed } = self.search.told();
+        let Conclusions { answer, advice, fixed } = self.search.conclusions();
         let extend = |advice: Advice| self.figures(advice.variant, advice);
         Findings { answer: self.figures(0, answer), advice: advice.map(extend), fixed: fixed.map(extend) }
     }

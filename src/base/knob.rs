@@ -3,6 +3,8 @@
 //! The page's sliders, the command line's `--set`, scenario files and the generated docs all use the same [`Knob`]
 //! declarations, and every value is parsed by [`Knob::parse`].
 
+use crate::latency::{Latency, parse_latency};
+use crate::text::nearest;
 use crate::time::{Duration, parse_duration};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -88,19 +90,6 @@ impl Zero {
             Self::NoLimit => None,
         }
     }
-}
-
-/// The distribution of one-way message latency.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Latency {
-    /// Always the same: `20ms`.
-    Constant(Duration),
-    /// Uniform between two bounds, both included: `10ms..100ms`.
-    Uniform(Duration, Duration),
-    /// Exponential with this mean: `exp(20ms)`.
-    Exponential(Duration),
-    /// Log-normal with this median and the standard deviation of its logarithm: `lognormal(20ms,0.5)`.
-    LogNormal(Duration, f64),
 }
 
 /// A validation error, with the input field that it concerns.
@@ -208,36 +197,6 @@ impl fmt::Display for Kind {
     }
 }
 
-impl Latency {
-    /// Returns the largest duration among the distribution's parameters.
-    fn bound(self) -> Duration {
-        match self {
-            Latency::Constant(d) | Latency::Exponential(d) | Latency::LogNormal(d, _) => d,
-            Latency::Uniform(_, high) => high,
-        }
-    }
-
-    /// Returns the mean latency in seconds.
-    pub fn mean_seconds(self) -> f64 {
-        match self {
-            Latency::Constant(d) | Latency::Exponential(d) => d.seconds(),
-            Latency::Uniform(low, high) => (low.seconds() + high.seconds()) / 2.0,
-            Latency::LogNormal(median, sigma) => median.seconds() * crate::dice::exp(sigma * sigma / 2.0),
-        }
-    }
-}
-
-impl fmt::Display for Latency {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Latency::Constant(d) => write!(f, "{d}"),
-            Latency::Uniform(low, high) => write!(f, "{low}..{high}"),
-            Latency::Exponential(mean) => write!(f, "exp({mean})"),
-            Latency::LogNormal(median, sigma) => write!(f, "lognormal({median},{sigma})"),
-        }
-    }
-}
-
 /// Concatenates two slices at compile time. `N` must be their total length, and `first` must not be empty.
 ///
 /// A protocol that builds on another uses this to extend that one's settings or message kinds.
@@ -257,30 +216,6 @@ fn parse_share(text: &str) -> Option<f64> {
         None => text.parse().ok()?,
     };
     Some(number).filter(|n| n.is_finite())
-}
-
-/// Parses a [`Latency`], such as `20ms` or `exp(20ms)`.
-pub fn parse_latency(text: &str) -> Option<Latency> {
-    let call = |name: &str| text.strip_prefix(name)?.strip_prefix('(')?.strip_suffix(')');
-    if let Some(mean) = call("exp") {
-        return parse_duration(mean.trim()).map(Latency::Exponential);
-    }
-    if let Some(arguments) = call("lognormal") {
-        let (median, sigma) = arguments.split_once(',')?;
-        let sigma: f64 = sigma.trim().parse().ok().filter(|s| (0.0..=4.0).contains(s))?;
-        return parse_duration(median.trim()).map(|median| Latency::LogNormal(median, sigma));
-    }
-    if let Some((low, high)) = text.split_once("..") {
-        let (low, high) = (parse_duration(low.trim())?, parse_duration(high.trim())?);
-        return (low <= high).then_some(Latency::Uniform(low, high));
-    }
-    parse_duration(text).map(Latency::Constant)
-}
-
-/// Returns the name closest to `given` by edit distance, if it is close enough for a "did you mean" hint.
-pub fn nearest<'a>(given: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let scored = names.into_iter().map(|name| (strsim::levenshtein(given, name), name));
-    scored.min().filter(|(distance, name)| *distance <= 1 + name.len() / 2).map(|(_, name)| name)
 }
 
 #[cfg(test)]
@@ -312,11 +247,5 @@ mod tests {
         assert!(knob(Kind::Share(0.0, 1.0)).parse("-5%").is_err());
         assert!(knob(Kind::Share(0.0, 1.0)).parse("NaN").is_err());
         assert!(knob(Kind::Latency(Duration::from_secs(1))).parse("2s").is_err());
-    }
-
-    #[test]
-    fn the_nearest_name_is_suggested() {
-        assert_eq!(nearest("fanot", ["fanout", "feedback"]), Some("fanout"));
-        assert_eq!(nearest("zzzzzzzz", ["fanout", "k"]), None);
     }
 }

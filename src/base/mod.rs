@@ -7,6 +7,7 @@ pub mod dice;
 pub mod fingerprint;
 pub mod ids;
 pub mod knob;
+pub mod latency;
 pub mod settings;
 pub mod text;
 pub mod time;

@@ -1,7 +1,9 @@
 //! A run's configuration: the unvalidated [`Setup`] from a form, a URL or the command line, and the validated
 //! [`Settings`].
 
-use crate::knob::{Kind, Knob, Latency, Problem, Value, nearest};
+use crate::knob::{Kind, Knob, Problem, Value};
+use crate::latency::Latency;
+use crate::text::nearest;
 use crate::time::Duration;
 use crate::topology::{Shape, node_names};
 use serde::{Deserialize, Deserializer, Serialize};

@@ -1,4 +1,4 @@
-//! Text from outside: decoding input files, and making user text safe to print.
+//! Text from outside: decoding input files, suggesting a name for a typo, and making user text safe to print.
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark, and [normalizes](normalize) the result.
 ///
@@ -40,9 +40,21 @@ pub fn text_cell(text: &str) -> String {
     text.split_inclusive([';', '\t']).flat_map(|part| [if is_formula(part) { "'" } else { "" }, part]).collect()
 }
 
+/// Returns the name closest to `given` by edit distance, if it is close enough for a "did you mean" hint.
+pub fn nearest<'a>(given: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    let scored = names.into_iter().map(|name| (strsim::levenshtein(given, name), name));
+    scored.min().filter(|(distance, name)| *distance <= 1 + name.len() / 2).map(|(_, name)| name)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_nearest_name_is_suggested() {
+        assert_eq!(nearest("fanot", ["fanout", "feedback"]), Some("fanout"));
+        assert_eq!(nearest("zzzzzzzz", ["fanout", "k"]), None);
+    }
 
     #[test]
     fn every_encoding_reads_like_the_clean_file() {

@@ -121,7 +121,7 @@ fn client_of(question: &ActionQuestion) -> Option<&StoreClient> {
 
 fn sentences(question: &ActionQuestion) -> Vec<String> {
     let ActionQuestion { command, yes, total, noun, .. } = question;
-    let node_event = match question.action {
+    let since = match question.action {
         QuestionAction::Start => "From the start".into(),
         // A recording has events, but no commands.
         _ if command.is_empty() => format!("From {}", Instant::from_micros(question.start as u64)),
@@ -129,8 +129,8 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
     };
     let claim = claim(question);
     let mut lines = vec![match question.reason {
-        Some(Reason::NoUpdate) => format!("{node_event}: nothing had been written."),
-        _ => format!("{node_event}: {yes} of {total} {noun} {claim}."),
+        Some(Reason::NoUpdate) => format!("{since}: nothing had been written."),
+        _ => format!("{since}: {yes} of {total} {noun} {claim}."),
     }];
     if question.reason != Some(Reason::NoUpdate) {
         lines.extend(question.sides.iter().map(side));

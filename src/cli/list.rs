@@ -6,9 +6,10 @@ use super::{Failure, shorthand, table, zeros};
 use crate::catalog::{
     Catalog, KnobEntry, Limits, MetricEntry, Named, ProtocolDetails, ProtocolEntry, ZeroEntry, of_registry,
 };
-use crate::knob::{Problem, nearest};
+use crate::knob::Problem;
 use crate::registry::Registry;
 use crate::sim::command::aliases::ALIASES;
+use crate::text::nearest;
 use serde::Serialize;
 use std::io::{self, IsTerminal, Write};
 

@@ -56,7 +56,7 @@ pub fn format_line<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line:
     let places = protocol.ring().map_or("places", |ring| ring.label);
     let is_takeover = matches!(line.event, Event::Node(NodeEvent::TookOver { .. }));
     let elects = is_takeover && protocol.reporter().leadership(run.node(line.node)).is_some();
-    let terms = LogContext {
+    let context = LogContext {
         crashed: P::INFO.crashed,
         places,
         elects,
@@ -64,7 +64,7 @@ pub fn format_line<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line:
         name: &|update| run.name(update),
         deleted_by: &|update| run.deleted_by(update),
     };
-    describe(terms, index, line)
+    describe(context, index, line)
 }
 
 /// The protocol-specific names and facts needed to format a log line.

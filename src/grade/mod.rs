@@ -26,8 +26,9 @@ pub use plan::{Check, Plan, RunView};
 pub use rules::{Description, TestDescription};
 pub use violation::{Violation, entry};
 
-use crate::knob::{Problem, nearest};
+use crate::knob::Problem;
 use crate::registry::Problems;
+use crate::text::nearest;
 use crate::time::Instant;
 use serde::Serialize;
 

@@ -148,7 +148,7 @@ impl<P: Portable> Member for ErasedHost<P> {
     }
 
     fn take_effects(&mut self) -> Vec<HostEffect> {
-        let take_effects = self.host.take_effects();
+        let effects = self.host.take_effects();
         let protocol = self.host.protocol();
         let known =
             || self.host.view().known.into_iter().map(|row| Update { subject: row.origin, version: row.version });
@@ -167,7 +167,7 @@ impl<P: Portable> Member for ErasedHost<P> {
             Effect::Fault(why) => HostEffect::Fault(why),
             Effect::Timer(..) | Effect::Tick(..) | Effect::Again(_) => unreachable!("a host sees to these itself"),
         };
-        take_effects.into_iter().map(host_effect).collect()
+        effects.into_iter().map(host_effect).collect()
     }
 
     fn view(&self) -> View {

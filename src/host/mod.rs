@@ -49,7 +49,7 @@ pub struct Host<P: Protocol> {
     timers: BTreeMap<(Instant, u64), P::Timer>,
     timers_set: u64,
     clock_key: u64,
-    take_effects: Vec<Effect<P>>,
+    effects: Vec<Effect<P>>,
 }
 
 impl<P: Protocol> Host<P> {
@@ -73,7 +73,7 @@ impl<P: Protocol> Host<P> {
             timers: BTreeMap::new(),
             timers_set: 0,
             clock_key: dice::key(rng_seed, Purpose::Clock),
-            take_effects: Vec::new(),
+            effects: Vec::new(),
             protocol,
         })
     }
@@ -125,7 +125,7 @@ impl<P: Protocol> Host<P> {
 
     /// Takes the pending effects, in order, for the caller to carry out. The host handles timer effects itself.
     pub fn take_effects(&mut self) -> Vec<Effect<P>> {
-        std::mem::take(&mut self.take_effects)
+        std::mem::take(&mut self.effects)
     }
 
     /// Returns the configured protocol.
@@ -186,11 +186,11 @@ impl<P: Protocol> Host<P> {
                     let key = || Clock::turn_key(now.steady, position as u64, self.me);
                     (self.clock.gap(every, starting, self.clock_key, key), timer)
                 }
-                host_effect => {
-                    if let Effect::Note(Note::Needed(_)) = host_effect {
+                effect => {
+                    if let Effect::Note(Note::Needed(_)) = effect {
                         did.add(DeliveryResult::USEFUL);
                     }
-                    self.take_effects.push(host_effect);
+                    self.effects.push(effect);
                     continue;
                 }
             };

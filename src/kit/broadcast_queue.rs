@@ -77,7 +77,7 @@ const SPAN: usize = u64::BITS as usize;
 const SEND: u64 = 1 << 48;
 
 impl Bundle {
-    /// Creates a bundle that holds only the broadcast at index `index`.
+    /// Creates a bundle that holds only the broadcast at `index`.
     #[inline]
     fn of(index: usize, sent: u32, bytes: u32) -> Self {
         debug_assert!(bytes <= 0xffff, "news of {bytes} bytes");

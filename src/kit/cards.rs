@@ -18,9 +18,9 @@ const NODE_MASK: u32 = (1 << 14) - 1;
 /// Returns the display rows of a node's table. If all rows are from one writer and there are several, the title gives
 /// the latest version.
 pub(crate) fn table<T: Copy, V: Payload>(table: &Table<T, V>, keys: Keys) -> Card {
-    let entry: Vec<_> = table.rows().iter().map(|row| row.entry()).collect();
-    let mut card = updates(&entry, keys);
-    if let [first, .., last] = &entry[..]
+    let entries: Vec<_> = table.rows().iter().map(|row| row.entry()).collect();
+    let mut card = updates(&entries, keys);
+    if let [first, .., last] = &entries[..]
         && first.update.subject == last.update.subject
     {
         card.title = format!("At version {}", table.version(first.update.subject));
@@ -29,25 +29,25 @@ pub(crate) fn table<T: Copy, V: Payload>(table: &Table<T, V>, keys: Keys) -> Car
 }
 
 /// Returns a card with one row per update. Under a merge rule, it shows the merged value, with the updates as details.
-pub(crate) fn updates<V: Payload>(entry: &[UpdateEntry<V>], keys: Keys) -> Card {
-    let row = |entry: &UpdateEntry<V>| {
-        let row = Row::update_in(entry.update, keys.slot(entry.update.version));
-        let items = match entry.payload.merged() {
+pub(crate) fn updates<V: Payload>(entries: &[UpdateEntry<V>], keys: Keys) -> Card {
+    let row = |entries: &UpdateEntry<V>| {
+        let row = Row::update_in(entries.update, keys.slot(entries.update.version));
+        let items = match entries.payload.merged() {
             None => return row,
             Some(Merged::Counter(counter)) => {
-                let (added, subtracted) = counter.sums(entry.update.subject.number());
+                let (added, subtracted) = counter.sums(entries.update.subject.number());
                 vec![Item::literal(format!("+{added}")), Item::literal(format!("-{subtracted}"))]
             }
             Some(_) => Vec::new(),
         };
         Row { section: Section::Details, items, ..row }
     };
-    let value = content::sum(entry.iter().map(|entry| &entry.payload));
-    Card::new(value.map(|value| merged(&value, entry)).unwrap_or_default()).with(entry.iter().map(row))
+    let value = content::sum(entries.iter().map(|entries| &entries.payload));
+    Card::new(value.map(|value| merged(&value, entries)).unwrap_or_default()).with(entries.iter().map(row))
 }
 
-/// Returns the rows for `value`, which is the merge of `told`.
-fn merged<V: Payload>(value: &Merged, entry: &[UpdateEntry<V>]) -> Vec<Row> {
+/// Returns the rows for `value`, which is the merge of `entries`.
+fn merged<V: Payload>(value: &Merged, entries: &[UpdateEntry<V>]) -> Vec<Row> {
     let item =
         |writer, value| Item { text: writes::label(writer, value), ..Item::write(writes::update(writer, value)) };
     let row = |items| Row::new("Value", items);
@@ -58,7 +58,7 @@ fn merged<V: Payload>(value: &Merged, entry: &[UpdateEntry<V>]) -> Vec<Row> {
             vec![row(vec![item(write.by, write.value)]).ordered_by(order.clone()), timestamp.ordered_by(order)]
         }),
         Merged::Union(_) | Merged::OrSet(_) => {
-            let elements = writes::elements(value, entry);
+            let elements = writes::elements(value, entries);
             vec![row(elements.into_iter().map(|(writer, value)| item(writer, value)).collect())]
         }
         Merged::Counter(counter) => vec![row(vec![Item::new(counter.value())])],

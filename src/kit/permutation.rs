@@ -88,7 +88,7 @@ impl Permutation {
             let key = mix(self.key ^ u64::from(round));
             buffer = buffer.map(|element: u32| {
                 let sum = scale(key >> 32, size) + size - element;
-                // Branchless `sum % cards`: if the subtraction wraps, `sum` is the smaller value.
+                // Branchless `sum % size`: if the subtraction wraps, `sum` is the smaller value.
                 let partner = sum.min(sum.wrapping_sub(size));
                 // Flip the coin that decides the swap. The product's top bit depends on all bits of both factors.
                 let coin = (key ^ u64::from(element.max(partner))).wrapping_mul(COIN) >> 63;
@@ -123,7 +123,7 @@ mod tests {
         }
     }
 
-    /// Returns χ² against a uniform distribution over `outcomes`. `look` maps the cards at `places` to an outcome.
+    /// Returns χ² against a uniform distribution over `outcomes`. `look` maps the elements at `places` to an outcome.
     fn chi_squared(outcomes: usize, size: u32, places: Range<u32>, look: impl Fn(&[u32]) -> Vec<u32>) -> f64 {
         let mut dice = Dice::new(1, Purpose::Protocol, 1);
         let mut counts = BTreeMap::new();

@@ -34,7 +34,7 @@ impl Ring {
         (1..=nodes).flat_map(tokens_of).collect()
     }
 
-    /// Iterates over the distinct nodes clockwise from position `index`, starting with the owner of that position.
+    /// Iterates over the distinct nodes clockwise from `position`, starting with the owner of that position.
     pub fn from(&self, position: u64) -> impl Iterator<Item = NodeId> + '_ {
         let first = self.tokens.partition_point(|(token, _)| *token < position);
         let (before, after) = self.tokens.split_at(first);
@@ -76,7 +76,7 @@ impl Ring {
         &self.tokens
     }
 
-    /// Returns the first token at or clockwise from `index`. Positions with the same token have the same replicas.
+    /// Returns the first token at or clockwise from `position`. Positions with the same token have the same replicas.
     pub fn token(&self, position: u64) -> u64 {
         let first = self.tokens.partition_point(|(token, _)| *token < position);
         self.tokens.get(first).or(self.tokens.first()).map_or(position, |(token, _)| *token)

@@ -23,7 +23,7 @@ pub const NAME_BYTES: u32 = 8;
 
 /// Returns the bytes on the wire of `count` updates, each with a value of `value_bytes`.
 #[inline]
-pub fn entry_bytes(count: u32, value_bytes: u32) -> u32 {
+pub fn updates_bytes(count: u32, value_bytes: u32) -> u32 {
     count * (NAME_BYTES + value_bytes)
 }
 

@@ -23,13 +23,13 @@ pub(crate) fn label(writer: u32, value: Value) -> String {
     if version > VALUES_PER_WRITER { format!("{writer}:{version}") } else { value.to_string() }
 }
 
-/// Returns the writer and the value of each element of `sum`, which is the merge of `told`. Only sets have elements.
-pub(crate) fn elements<V: Payload>(sum: &Merged, entry: &[UpdateEntry<V>]) -> BTreeSet<(u32, Value)> {
+/// Returns the writer and the value of each element of `sum`, which is the merge of `entries`. Only sets have elements.
+pub(crate) fn elements<V: Payload>(sum: &Merged, entries: &[UpdateEntry<V>]) -> BTreeSet<(u32, Value)> {
     if let Merged::OrSet(set) = sum {
         return set.additions().collect();
     }
     let mut elements = BTreeSet::new();
-    for UpdateEntry { update, payload } in entry {
+    for UpdateEntry { update, payload } in entries {
         // In a union, each update holds only its own writer's elements.
         if let Some(Merged::Union(set)) = payload.merged() {
             elements.extend(set.iter().map(|value| (update.subject.number(), value)));

@@ -106,7 +106,7 @@ fn fingerprint(tally: &Tally) -> Fingerprint {
 struct FastPathRunner {
     fast_path: Box<dyn FastPath>,
     writer: NodeId,
-    course: RunLimits,
+    limits: RunLimits,
     scale: Scale,
     digest: Digest,
     tally: Tally,
@@ -121,7 +121,7 @@ impl FastPathRunner {
         Some(Self {
             writer: only_writer(commands)?,
             fast_path: P::fast_path(settings)?,
-            course: RunLimits {
+            limits: RunLimits {
                 latest: plan.latest(until, interval(settings)),
                 ends_when_all_know: until == Until::All,
             },
@@ -132,10 +132,10 @@ impl FastPathRunner {
     }
 
     fn run(&mut self, seed: u32) -> Outcome {
-        let total = self.fast_path.run(seed, self.writer, self.course);
+        let total = self.fast_path.run(seed, self.writer, self.limits);
         self.tally.add_fast_path_result(&total);
         let at = total.at;
-        let ending = match (self.course.ends_when_all_know, self.tally.all_know()) {
+        let ending = match (self.limits.ends_when_all_know, self.tally.all_know()) {
             (true, true) => Ending::All,
             (true, false) => Ending::Cap,
             (false, _) => Ending::Time,

@@ -9,7 +9,7 @@ use crate::time::{Duration, Instant};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of recent updates whose spread is recorded per node.
-const MAX_STORIES: usize = 8;
+const MAX_SPREADS: usize = 8;
 /// The maximum number of lines kept in the log.
 const MAX_LOG_LINES: usize = 1 << 13;
 /// The largest cluster in which every message gets a line in the log.
@@ -25,7 +25,7 @@ pub struct Recorder {
     /// The update whose spread the page displays: `watch` if set, or else the latest. Cached because it is read for
     /// every message.
     watched: Option<Update>,
-    stories: VecDeque<UpdateSpread>,
+    spreads: VecDeque<UpdateSpread>,
     flights: Flights,
     /// The number of messages sent so far, by kind.
     kinds: Vec<u64>,
@@ -132,7 +132,7 @@ impl Recorder {
     /// Returns the record of how the watched update spread. See [`watch`](Self::watch).
     pub fn watched_spread(&self) -> Option<&UpdateSpread> {
         let watched = self.watched?;
-        self.stories.iter().find(|spread| spread.update == watched)
+        self.spreads.iter().find(|spread| spread.update == watched)
     }
 
     /// Selects the watched update, whose spread the page shows. `None` always selects the latest update.
@@ -142,7 +142,7 @@ impl Recorder {
     }
 
     fn set_watched(&mut self) {
-        self.watched = self.watch.or_else(|| self.stories.back().map(|spread| spread.update));
+        self.watched = self.watch.or_else(|| self.spreads.back().map(|spread| spread.update));
     }
 
     /// Returns the messages that are in flight or ended at or after `since`, in the order sent.
@@ -202,7 +202,7 @@ impl Recorder {
     /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         let spread = size_of::<Instant>() + size_of::<NodeId>() + 2 + 1;
-        self.stories.len() * spread * self.nodes as usize
+        self.spreads.len() * spread * self.nodes as usize
             + self.flights.size()
             + self.log.len() * size_of::<Line>()
             + self.loads.len() * (size_of::<Load>() + size_of::<u32>())
@@ -215,8 +215,8 @@ impl Recorder {
 
     fn story_in_view(&mut self) -> Option<&mut UpdateSpread> {
         match self.watch {
-            None => self.stories.back_mut(),
-            Some(watched) => self.stories.iter_mut().find(|spread| spread.update == watched),
+            None => self.spreads.back_mut(),
+            Some(watched) => self.spreads.iter_mut().find(|spread| spread.update == watched),
         }
     }
 
@@ -330,7 +330,7 @@ impl Observer for Recorder {
             nodes,
             watch: None,
             watched: None,
-            stories: VecDeque::new(),
+            spreads: VecDeque::new(),
             flights: Flights::default(),
             kinds: Vec::new(),
             series: Series::default(),
@@ -445,10 +445,10 @@ impl Observer for Recorder {
 
     fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means) {
         if means == Means::Own {
-            if self.stories.len() == MAX_STORIES {
-                self.stories.pop_front();
+            if self.spreads.len() == MAX_SPREADS {
+                self.spreads.pop_front();
             }
-            self.stories.push_back(UpdateSpread::new(update, self.nodes));
+            self.spreads.push_back(UpdateSpread::new(update, self.nodes));
             self.set_watched();
             self.restarts.clear();
         }
@@ -461,7 +461,7 @@ impl Observer for Recorder {
             let Update { subject, version } = spread.update;
             subject == update.subject && held < version && version <= update.version
         };
-        for spread in self.stories.iter_mut().filter(newer) {
+        for spread in self.spreads.iter_mut().filter(newer) {
             if spread.heard[node.index()] == Instant::NEVER {
                 spread.heard[node.index()] = at;
                 spread.parent[node.index()] = from;
@@ -503,7 +503,7 @@ impl Observer for Recorder {
         self.nodes += 1;
         self.loads.push(Load::default());
         self.sent.push(0);
-        for spread in &mut self.stories {
+        for spread in &mut self.spreads {
             spread.heard.push(Instant::NEVER);
             spread.parent.push(NodeId::NOBODY);
             spread.times.push(0);
@@ -530,7 +530,7 @@ impl Observer for Recorder {
     #[inline(always)]
     fn prefetch(&self, node: NodeId, flight: Option<u32>) -> u32 {
         let Some(flight) = flight.and_then(|number| self.flights.look(number)) else { return self.sent[node.index()] };
-        let times = self.stories.back().map_or(0, |spread| u32::from(spread.times[node.index()]));
+        let times = self.spreads.back().map_or(0, |spread| u32::from(spread.times[node.index()]));
         times ^ self.loads[node.index()].messages ^ flight.bytes
     }
 
@@ -599,7 +599,7 @@ mod tests {
         let at = Instant::ZERO;
         let flight = recorder.sent(&flight(at, 1));
         recorder.ended(flight, at, to, Fate::Arrives, DeliveryResult::default());
-        assert_eq!(recorder.stories.iter().map(|spread| spread.times[1]).collect::<Vec<_>>(), [1, 0]);
+        assert_eq!(recorder.spreads.iter().map(|spread| spread.times[1]).collect::<Vec<_>>(), [1, 0]);
     }
 
     #[test]

@@ -82,10 +82,10 @@ mod tests {
         let update = |writer, version| Update { subject: NodeId::new(writer), version };
         let mut tally = Tally::new(4);
         for (version, seconds) in [(1, 0), (2, 10)] {
-            tally.written_at(update(1, version), at(seconds), 0);
+            tally.record_write(update(1, version), at(seconds), 0);
             tally.learned(update(1, version), version - 1, true, at(seconds));
         }
-        tally.written_at(update(2, 1), at(15), 0);
+        tally.record_write(update(2, 1), at(15), 0);
         tally.learned(update(2, 1), 0, true, at(15));
         tally.learned(update(1, 1), 0, false, at(11)); // One node has version 1 but not version 2.
         let staleness = Staleness::of(&tally, at(20));

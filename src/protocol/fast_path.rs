@@ -6,8 +6,8 @@ use crate::time::{Duration, Instant};
 
 /// A protocol's fast path for sweeps over runs that spread a single update. It reuses its buffers between runs.
 pub trait FastPath {
-    /// Simulates a run in which `writer` writes one update at time zero, until `course` says to stop.
-    fn run(&mut self, seed: u32, writer: NodeId, course: RunLimits) -> FastPathResult;
+    /// Simulates a run in which `writer` writes one update at time zero, until `limits` says to stop.
+    fn run(&mut self, seed: u32, writer: NodeId, limits: RunLimits) -> FastPathResult;
 
     /// Hashes every node of the last run into a digest, exactly as the general simulator would.
     fn fingerprint(&self, hasher: &mut Fingerprint);

@@ -15,7 +15,7 @@ mod report;
 
 use crate::dice::mix;
 use crate::fingerprint::Fingerprint;
-use crate::kit::table::{HEADER_BYTES, Keys, Row, Table, UpdateEntry, Updates, VALUE_BYTES, entry_bytes};
+use crate::kit::table::{HEADER_BYTES, Keys, Row, Table, UpdateEntry, Updates, VALUE_BYTES, updates_bytes};
 use crate::knob::{Knob, Problem};
 use crate::protocol::{
     Alarm, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Portable, Protocol,
@@ -152,11 +152,11 @@ impl Protocol for Central {
             Message::Unchanged => (2, 0),
             Message::Write(_) => (3, 0),
         };
-        let entry = message.updates().len() as u32;
+        let count = message.updates().len() as u32;
         Wire {
             kind,
-            payload: HEADER_BYTES + body + entry_bytes(entry, self.value_bytes),
-            tells: entry > 0,
+            payload: HEADER_BYTES + body + updates_bytes(count, self.value_bytes),
+            tells: count > 0,
             opens: matches!(message, Message::Poll(_) | Message::Write(_)),
             stream: false,
         }

@@ -179,12 +179,12 @@ impl Protocol for Heartbeats {
         self.check_timeouts(node, ctx);
         if let Some(peer) = ctx.choose(1).first() {
             let view = ctx.commons.seen_by(ctx.me);
-            let entry = node.members.iter().enumerate().map(|(index, member)| match NodeId::at(index) {
+            let counts = node.members.iter().enumerate().map(|(index, member)| match NodeId::at(index) {
                 subject if subject == node.me => node.own,
                 subject if view(subject).0 == Belief::Alive => member.heard,
                 _ => Count::default(),
             });
-            let list = entry.collect();
+            let list = counts.collect();
             drop(view);
             ctx.mark("send");
             ctx.send(*peer, list);

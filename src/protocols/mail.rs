@@ -16,7 +16,7 @@ use super::replica::{Replica, Replicas};
 use crate::fingerprint::Fingerprint;
 use crate::kit::content::{Content, GRACE, MERGE, Payload};
 use crate::kit::repair::{self, Exchange};
-use crate::kit::table::{HEADER_BYTES, Keys, UpdateEntry, VALUE_BYTES, entry_bytes};
+use crate::kit::table::{HEADER_BYTES, Keys, UpdateEntry, VALUE_BYTES, updates_bytes};
 use crate::knob::{Knob, Problem, Zero};
 use crate::protocol::{
     Alarm, Context, Info, Knowledge, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter, Shape, Silence,
@@ -174,7 +174,7 @@ impl Protocol for Mail {
     fn wire(&self, message: &Message) -> Wire {
         match message {
             Message::Mail(entry) => {
-                let payload = HEADER_BYTES + entry_bytes(1, self.value_bytes) + entry.payload.bytes();
+                let payload = HEADER_BYTES + updates_bytes(1, self.value_bytes) + entry.payload.bytes();
                 Wire { kind: repair::MESSAGES.len() as u8, payload, tells: true, opens: true, stream: false }
             }
             Message::Repair(message) => Wire {

@@ -2,9 +2,10 @@
 
 use super::{Entry, RECORDED, REGISTRY, SetupError};
 use crate::engine::Engine;
-use crate::knob::{Problem, nearest};
+use crate::knob::Problem;
 use crate::lab::{Outcome, Plan};
 use crate::settings::Setup;
+use crate::text::nearest;
 use std::borrow::Cow;
 use std::fmt;
 

@@ -60,7 +60,7 @@ pub enum Detector {
     Phi(f64),
     /// A peer is declared failed when it has been silent for longer than this.
     Timeout(Duration),
-    /// A suspicion is not refuted in time: see [`countdowns`](crate::protocol::Protocol::countdowns).
+    /// A suspicion is not refuted in time: see [`countdowns`](crate::protocol::Reporter::countdowns).
     Suspicion,
 }
 

@@ -347,7 +347,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Returns the total number of unread messages in all inboxes.
-    pub fn letters(&self) -> usize {
+    pub fn message_count(&self) -> usize {
         self.machines.iter().map(|machine| machine.waiting.len() - machine.timers).sum()
     }
 

@@ -301,9 +301,9 @@ impl Process {
 
     /// Reports a received message and its effects, and then carries out the protocol's outputs.
     fn heard(&mut self, from: u32, sent: u64, effect: DeliveryResult) {
-        let (notes, take_effects) = split_outputs(self.node.take_effects());
+        let (notes, effects) = split_outputs(self.node.take_effects());
         self.tell(self.clock.now().wall.micros(), &notes, Some(report::hears(from, sent, effect, &notes)));
-        take_effects.into_iter().for_each(|effect| self.perform(effect));
+        effects.into_iter().for_each(|effect| self.perform(effect));
     }
 
     /// Runs `act`, which handles untrusted input. If it panics, restores the protocol's previous state and returns
@@ -318,9 +318,9 @@ impl Process {
 
     /// Carries out the protocol's pending outputs and reports its events. Returns those events.
     fn carry_out(&mut self) -> Vec<Note> {
-        let (notes, take_effects) = split_outputs(self.node.take_effects());
+        let (notes, effects) = split_outputs(self.node.take_effects());
         self.tell(self.clock.now().wall.micros(), &notes, report::does(&notes));
-        take_effects.into_iter().for_each(|effect| self.perform(effect));
+        effects.into_iter().for_each(|effect| self.perform(effect));
         notes
     }
 
@@ -439,9 +439,9 @@ impl Process {
 }
 
 /// Splits the protocol's outputs into events to report and actions to carry out.
-fn split_outputs(take_effects: Vec<HostEffect>) -> (Vec<Note>, Vec<HostEffect>) {
+fn split_outputs(effects: Vec<HostEffect>) -> (Vec<Note>, Vec<HostEffect>) {
     let mut notes = Vec::new();
-    let rest = take_effects.into_iter().filter_map(|effect| match effect {
+    let rest = effects.into_iter().filter_map(|effect| match effect {
         HostEffect::Note(note) => {
             notes.push(note);
             None

@@ -5,7 +5,8 @@ pub(crate) mod node_names;
 
 use crate::dice::{Dice, Purpose};
 use crate::ids::NodeId;
-use crate::knob::{Problem, nearest};
+use crate::knob::Problem;
+use crate::text::nearest;
 use std::collections::BTreeSet;
 use std::fmt;
 

@@ -168,7 +168,7 @@ fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool
         Command::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
         Command::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
         Command::AddNode(_) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
-        Command::Custom(custom) => own_action(world, before, custom, has_reply)?,
+        Command::Custom(custom) => custom_action(world, before, custom, has_reply)?,
         Command::Set(..)
         | Command::Delay(..)
         | Command::Drop(_)
@@ -180,7 +180,12 @@ fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool
     (!subjects.is_empty()).then_some((action, subjects))
 }
 
-fn own_action(world: &dyn World, before: &Before, custom: &Custom, is_refused: bool) -> Option<(Action, Vec<NodeId>)> {
+fn custom_action(
+    world: &dyn World,
+    before: &Before,
+    custom: &Custom,
+    is_refused: bool,
+) -> Option<(Action, Vec<NodeId>)> {
     let needs = world.deeds().iter().find(|deed| deed.name == custom.deed)?.needs;
     // Evaluating a random selection again gives different nodes if the command started or stopped any.
     let changed = before.changed(world, |_, _| true);

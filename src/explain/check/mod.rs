@@ -1,4 +1,4 @@
-//! Checks whether a goal's condition holds now, and if not, why. Start with [`evaluation`].
+//! Checks whether a goal's condition holds now, and if not, why. Start with [`evaluate`].
 
 pub(super) mod access;
 pub(super) mod backlog;

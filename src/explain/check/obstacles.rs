@@ -213,7 +213,7 @@ impl Components {
         node
     }
 
-    /// Returns the representative of the island that contains `node`, or `None` if `node` is not running.
+    /// Returns the representative of the component that contains `node`, or `None` if `node` is not running.
     pub fn get(&self, node: NodeId) -> Option<NodeId> {
         self.0[node.index()]
     }

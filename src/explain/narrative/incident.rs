@@ -16,7 +16,7 @@ pub(super) struct Incident {
     /// The other node that the incident is about, if any.
     pub subject: Option<NodeId>,
     pub belief: Option<Belief>,
-    /// The message, timer or command that caused the incident. May be unknown for a [`IncidentKind::Milestone`] if the
+    /// The message, timer or command that caused the incident. May be unknown for an [`IncidentKind::Milestone`] if the
     /// run was not traced.
     pub trigger: Option<Trigger>,
     /// The trigger's event in the trace.

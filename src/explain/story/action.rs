@@ -151,13 +151,13 @@ impl<'a> ExecutedCommand<'a> {
             }
             Command::Delay(from, to, _) => [from, to].map(|end| world.selected(end, false)),
             Command::Drop(target) => [vec![target.from], vec![target.to]],
-            Command::Custom(own) if is_about_others(world, own) => {
-                let executors = match &own.others {
+            Command::Custom(custom) if is_about_others(world, custom) => {
+                let executors = match &custom.others {
                     // None of the nodes that should run the command is up.
                     Some((_, named)) if self.executors.is_empty() => world.selected(named, false),
                     _ => self.executors.clone(),
                 };
-                [world.selected(&own.nodes, false), executors]
+                [world.selected(&custom.nodes, false), executors]
             }
             Command::Partition(_) | Command::AddNode(_) => [self.nodes.clone(), Vec::new()],
             _ if !self.nodes.is_empty() => [self.nodes.clone(), Vec::new()],

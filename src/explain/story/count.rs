@@ -101,13 +101,13 @@ fn counted_subjects(goal: &Goal, evaluation: &Evaluation) -> NodeSet {
 fn kind_of(world: &dyn World, goal: &Goal) -> (QuestionKind, bool) {
     let Goal::Dead(nodes) = goal else { return (goal.kind(), false) };
     let census = world.census().unwrap_or_default();
-    let by_member = || nodes.iter().filter_map(|node| census.by_member().get(node.index()));
-    if by_member().all(|status_counts| status_counts.of(Belief::Left) == 0) {
+    let counts = || nodes.iter().filter_map(|node| census.by_member().get(node.index()));
+    if counts().all(|status_counts| status_counts.of(Belief::Left) == 0) {
         return (QuestionKind::Dead, false);
     }
     (
         QuestionKind::Left,
-        by_member().all(|status_counts| status_counts.of(Belief::Left) > 0 && status_counts.of(Belief::Dead) == 0),
+        counts().all(|status_counts| status_counts.of(Belief::Left) > 0 && status_counts.of(Belief::Dead) == 0),
     )
 }
 

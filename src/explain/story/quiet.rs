@@ -32,8 +32,8 @@ impl QuietPeriod {
         }
         // Begin no period if a live node is already marked dead, because the result would hide that false positive.
         let census = world.census()?;
-        let mut by_member = world.nodes().zip(census.by_member());
-        let is_quiet = by_member.all(|(node, status_counts)| !world.is_up(node) || status_counts.of(Belief::Dead) == 0);
+        let mut counts = world.nodes().zip(census.by_member());
+        let is_quiet = counts.all(|(node, status_counts)| !world.is_up(node) || status_counts.of(Belief::Dead) == 0);
         is_quiet.then_some(Self { line, start: world.now(), has_false_suspicion: false, before_command: None })
     }
 

@@ -28,9 +28,9 @@ fn cube(plan: &mut Plan, edge: u32, imperfect: bool) {
     for node in 0..edge * edge * edge {
         let mut peers = Vec::new();
         for step in [1, edge, edge * edge] {
-            let index = node / step % edge;
-            peers.extend((index > 0).then(|| node + 1 - step));
-            peers.extend((index + 1 < edge).then(|| node + 1 + step));
+            let coordinate = node / step % edge;
+            peers.extend((coordinate > 0).then(|| node + 1 - step));
+            peers.extend((coordinate + 1 < edge).then(|| node + 1 + step));
         }
         while imperfect && peers.len() < 7 {
             let other = plan.random_node();

@@ -1,7 +1,8 @@
 //! A YAML document as a tree that keeps line numbers for error messages.
 
-use crate::knob::{Problem, nearest};
+use crate::knob::Problem;
 use crate::protocols::program::one_line;
+use crate::text::nearest;
 use saphyr_parser::{Event, Parser};
 use std::ops::RangeInclusive;
 

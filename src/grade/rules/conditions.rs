@@ -1,7 +1,7 @@
 //! Describes what a test does to a program: its cluster, network, writes and faults.
 
 use super::{Sample, distinct, percent, time};
-use crate::knob::Latency;
+use crate::latency::Latency;
 use crate::settings::Settings;
 use crate::sim::command::{Command, Selection};
 use crate::time::{Duration, Instant};

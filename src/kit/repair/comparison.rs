@@ -16,7 +16,7 @@ impl Exchange {
             Message::State(_) | Message::Swap(_) => ExchangeContent::State,
             Message::Ask => ExchangeContent::Request,
             Message::Digest(_) => ExchangeContent::Versions,
-            Message::Deltas(deltas) if deltas.entry.is_empty() => ExchangeContent::Versions,
+            Message::Deltas(deltas) if deltas.entries.is_empty() => ExchangeContent::Versions,
             Message::Rest(_) | Message::Deltas(_) => ExchangeContent::Updates,
             Message::Hashes(_) => ExchangeContent::Hashes,
         };
@@ -29,8 +29,10 @@ impl Exchange {
         match message {
             // `Rest` holds the sender's whole state only in reply to `Ask`. The engine ignores this comparison for any
             // other `Rest`.
-            Message::State(entry) | Message::Rest(entry) => Some(self.compare_entries(entry, table, Direction::Push)),
-            Message::Swap(entry) => Some(self.compare_entries(entry, table, Direction::PushPull)),
+            Message::State(entries) | Message::Rest(entries) => {
+                Some(self.compare_entries(entries, table, Direction::Push))
+            }
+            Message::Swap(entries) => Some(self.compare_entries(entries, table, Direction::PushPull)),
             Message::Digest(digest) if digest.scope != Scope::Listed => Some(self.compare_digest(digest, table)),
             Message::Hashes(hashes) => {
                 let theirs = hashes.shown.root_hash()?;
@@ -44,20 +46,20 @@ impl Exchange {
 
     fn compare_entries<T: Copy, V: Payload>(
         &self,
-        entry: &[UpdateEntry<V>],
+        entries: &[UpdateEntry<V>],
         table: &Table<T, V>,
         direction: Direction,
     ) -> Comparison {
-        let theirs = versions(entry.iter().map(|entry| entry.update), self.keys);
+        let theirs = versions(entries.iter().map(|entry| entry.update), self.keys);
         let mut mine = versions(table.all(None).map(|row| row.update), self.keys);
-        let is_complete = entry.len() < self.budget;
+        let is_complete = entries.len() < self.budget;
         if !is_complete {
             // The message is full, so the sender may have more keys. Compare only those that it lists.
             mine.retain(|key, _| theirs.contains_key(key));
         }
-        let mut contents = entry.iter().map(|entry| &entry.payload).chain(table.all(None).map(|row| &row.payload));
+        let mut contents = entries.iter().map(|entry| &entry.payload).chain(table.all(None).map(|row| &row.payload));
         let merges = is_complete && contents.any(|content| content.merged().is_some());
-        let merged = merges.then(|| [cards::updates(entry, self.keys), cards::table(table, self.keys)]);
+        let merged = merges.then(|| [cards::updates(entries, self.keys), cards::table(table, self.keys)]);
         Comparison::Entries { differences: differences(&theirs, &mine, direction), is_complete, merged }
     }
 

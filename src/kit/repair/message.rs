@@ -57,7 +57,7 @@ pub(super) enum Scope {
 /// Updates, and a digest of what the sender wants in return.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Deltas<V> {
-    pub(super) entry: Updates<V>,
+    pub(super) entries: Updates<V>,
     pub(super) wants: Digest,
 }
 
@@ -88,7 +88,7 @@ impl<V> Message<V> {
     pub fn updates(&self) -> &[UpdateEntry<V>] {
         match self {
             Self::State(updates) | Self::Swap(updates) | Self::Rest(updates) => updates,
-            Self::Deltas(deltas) => &deltas.entry,
+            Self::Deltas(deltas) => &deltas.entries,
             Self::Ask | Self::Digest(_) | Self::Hashes(_) => &[],
         }
     }
@@ -116,7 +116,7 @@ impl<V> Message<V> {
             Self::Swap(_) => Some(Self::Swap(updates())),
             Self::Rest(_) => Some(Self::Rest(updates())),
             Self::Deltas(deltas) => {
-                Some(Self::Deltas(Rc::new(Deltas { entry: updates(), wants: deltas.wants.clone() })))
+                Some(Self::Deltas(Rc::new(Deltas { entries: updates(), wants: deltas.wants.clone() })))
             }
             Self::Ask | Self::Digest(_) | Self::Hashes(_) => None,
         }
@@ -135,7 +135,7 @@ impl<V> Message<V> {
     /// Returns the index of this message's kind in [`MESSAGES`].
     pub fn kind(&self) -> u8 {
         match self {
-            Self::Deltas(deltas) if deltas.entry.is_empty() => 2,
+            Self::Deltas(deltas) if deltas.entries.is_empty() => 2,
             Self::State(_) | Self::Swap(_) | Self::Rest(_) | Self::Deltas(_) => 0,
             Self::Ask => 1,
             Self::Digest(_) => 2,
@@ -152,7 +152,7 @@ impl Exchange {
             let buckets = if let Scope::Buckets(buckets) = &digest.scope { buckets.len() } else { 0 };
             digest.versions.len() as u32 * (NAME_BYTES + key) + (buckets * INDEX_BYTES) as u32
         };
-        let entry = message.updates().iter().map(|entry| {
+        let sizes = message.updates().iter().map(|entry| {
             let key = if self.keys == Keys::ONE { 0 } else { KEY_BYTES };
             let time = if self.order.is_precise() { TIME_BYTES } else { 0 };
             NAME_BYTES + key + time + self.value_bytes + entry.payload.bytes()
@@ -163,6 +163,6 @@ impl Exchange {
             Message::Hashes(hashes) => hashes.shown.bytes(),
             _ => 0,
         };
-        HEADER_BYTES + asked + entry.sum::<u32>()
+        HEADER_BYTES + asked + sizes.sum::<u32>()
     }
 }

@@ -194,7 +194,7 @@ impl Exchange {
             Scope::Buckets(buckets) => buckets.binary_search(&self.bucket(row)).is_ok(),
             Scope::Listed => theirs.contains_key(&key_of(row.update, grain)),
         };
-        let entry = match digest.direction {
+        let entries = match digest.direction {
             Direction::Push => Updates::None,
             _ => {
                 self.first_within_budget(rows.clone().filter(in_scope).filter(|row| is_newer(row, theirs, grain)), dice)
@@ -209,10 +209,10 @@ impl Exchange {
             }
         };
         if wants.is_empty() {
-            return rest(entry);
+            return rest(entries);
         }
         let wants = Digest { versions: wants, scope: Scope::Listed, direction: Direction::Pull, grain };
-        Some(Message::Deltas(Rc::new(Deltas { entry, wants })))
+        Some(Message::Deltas(Rc::new(Deltas { entries, wants })))
     }
 
     /// Compares Merkle hashes. Replies with the next level below those that differ or, at the leaves, with a digest of
@@ -242,8 +242,8 @@ impl Exchange {
             };
             (1..=MAX_KEYS).contains(&u64::from(digest.grain.0)) && digest.versions.iter().all(exists)
         };
-        let entry = message.updates().iter().all(|entry| entry.update.is_plausible(nodes));
-        entry
+        let are_plausible = message.updates().iter().all(|entry| entry.update.is_plausible(nodes));
+        are_plausible
             && match message {
                 Message::Digest(digest) => is_digest(digest),
                 Message::Deltas(deltas) => is_digest(&deltas.wants),
@@ -335,6 +335,6 @@ fn is_newer<T, V>(row: &Row<T, V>, theirs: &Versions, grain: Keys) -> bool {
     theirs.get(&key_of(row.update, grain)).is_none_or(|version| *version < row.update.version)
 }
 
-fn rest<V>(entry: Updates<V>) -> Option<Message<V>> {
-    (!entry.is_empty()).then_some(Message::Rest(entry))
+fn rest<V>(entries: Updates<V>) -> Option<Message<V>> {
+    (!entries.is_empty()).then_some(Message::Rest(entries))
 }

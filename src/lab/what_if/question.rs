@@ -2,7 +2,8 @@
 
 use super::model::{Model, cuts_off};
 use super::{Offer, OwnWindow, Scope, plan};
-use crate::knob::{Latency, Value};
+use crate::knob::Value;
+use crate::latency::Latency;
 use crate::report::{Action, Cap, Impact, Measure, Reason, Role, TradeOff, Trend, Unit};
 use crate::sim::command::link_commands::leaves_links_blocked;
 use crate::sim::interval;

@@ -113,7 +113,7 @@ impl Cassandra {
         ctx.send(from, Message::Ack2(Rc::new(answer)));
     }
 
-    /// Adds the state of the node at index `index` to `answer`, if it is newer than `version` (`examineGossiper`,
+    /// Adds the state of the node at `index` to `answer`, if it is newer than `version` (`examineGossiper`,
     /// `GossipDigestAckVerbHandler`). `sends_whole_state` affects only the message size.
     fn add_delta(&self, node: &Node, ctx: &Ctx<'_>, answer: &mut Answer, index: usize, version: u32) {
         let (digest, peer) = (node.digests[index], node.peers[index]);

@@ -125,7 +125,7 @@ impl Message {
             Self::Found(_, entry) => (11, MUTATION + entry_bytes(std::slice::from_ref(entry)), false),
             Self::AskShare => (12, 0, false),
             Self::Share(entries) => (13, entry_bytes(entries), false),
-            Self::Compare(update_entry) => (14, update_entry.bytes(), false),
+            Self::Compare(comparison) => (14, comparison.bytes(), false),
         };
         Wire { kind, payload: ENVELOPE + payload, tells, opens: true, stream: true }
     }

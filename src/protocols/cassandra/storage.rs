@@ -132,7 +132,7 @@ impl Node {
 }
 
 impl Cassandra {
-    /// Returns the replicas of ring position `index` in this node's view, among the nodes whose status satisfies
+    /// Returns the replicas of `position` in this node's view, among the nodes whose status satisfies
     /// `counts`.
     pub fn owners(&self, node: &Node, ctx: &Ctx<'_>, position: u64, counts: fn(Status) -> bool) -> Vec<NodeId> {
         let has_share = |owner: &NodeId| node.counts(ctx, *owner, counts);

@@ -65,7 +65,7 @@ impl Consul {
                 Some((_, RaftMessage::Vote { .. })) => call(8, 0, false),
             },
             Message::LookupOutcome(found) => {
-                call(5, found.named.len(), found.named.iter().any(|update_entry| update_entry.version > 0))
+                call(5, found.named.len(), found.named.iter().any(|named| named.version > 0))
             }
         }
     }

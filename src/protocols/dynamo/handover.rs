@@ -13,12 +13,12 @@ use std::rc::Rc;
 pub(super) const SHAPE: Shape = (16, 2);
 
 impl Dynamo {
-    /// Iterates over the ring's members clockwise from position `index`, including unreachable ones.
+    /// Iterates over the ring's members clockwise from `position`, including unreachable ones.
     pub(super) fn around(&self, ctx: &Ctx<'_>, position: u64) -> impl Iterator<Item = NodeId> {
         self.config.ring.from(position).filter(|node| is_member(ctx, *node))
     }
 
-    /// Returns the N replicas for position `index`, including unreachable ones.
+    /// Returns the N replicas for `position`, including unreachable ones.
     fn owners(&self, ctx: &Ctx<'_>, position: u64) -> Vec<NodeId> {
         self.around(ctx, position).take(self.config.copies as usize).collect()
     }

@@ -80,9 +80,9 @@ impl Message {
             Self::Found(_, versions) => (5, NUMBER_BYTES + versions.size() as u32),
             Self::Write(_, _, cart) => (6, 2 * NUMBER_BYTES + entry_bytes(std::slice::from_ref(cart))),
             Self::Written(_, cart, _) => (7, 2 * NUMBER_BYTES + name(cart)),
-            Self::Compare(_, entry) => {
-                let kind = if matches!(**entry, Comparison::Hashes(_)) { 8 } else { 9 };
-                (kind, NUMBER_BYTES + entry.bytes())
+            Self::Compare(_, comparison) => {
+                let kind = if matches!(**comparison, Comparison::Hashes(_)) { 8 } else { 9 };
+                (kind, NUMBER_BYTES + comparison.bytes())
             }
         };
         let opens = matches!(self, Self::Offer(_) | Self::Order(..) | Self::Read(..) | Self::Write(..));

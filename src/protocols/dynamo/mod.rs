@@ -230,7 +230,7 @@ impl Protocol for Dynamo {
     }
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
-        let turn = |payload| Alarm::turn(payload, self.every(timer).unwrap_or_default());
+        let turn = |label| Alarm::turn(label, self.every(timer).unwrap_or_default());
         match timer {
             Timer::Gossip => turn("gossip"),
             Timer::Retry => turn("retry and handoff"),

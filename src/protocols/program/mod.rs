@@ -217,7 +217,7 @@ impl Protocol for Program {
 
     fn carries(&self, message: &Message, update: Update) -> bool {
         let mut carries = false;
-        message.data.numbers(&mut |key, number| carries |= news(key, number).is_some_and(|entry| entry.covers(update)));
+        message.data.numbers(&mut |key, number| carries |= news(key, number).is_some_and(|held| held.covers(update)));
         carries
     }
 

@@ -203,7 +203,7 @@ impl Protocol for Recorded {
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {
-        message.tells.iter().any(|entry| entry.covers(update))
+        message.tells.iter().any(|held| held.covers(update))
     }
 
     fn knowledge(&self, node: &Node, update: Update) -> Knowledge {

@@ -100,9 +100,9 @@ impl Recording {
         &self.text
     }
 
-    /// Returns the event of `node` with index `index`.
-    pub fn line(&self, node: NodeId, position: usize) -> Option<&Line> {
-        self.nodes.get(node.index())?.get(position)
+    /// Returns the event of `node` at `index`.
+    pub fn line(&self, node: NodeId, index: usize) -> Option<&Line> {
+        self.nodes.get(node.index())?.get(index)
     }
 
     /// Returns the number of events of `node` before time `at`.

@@ -316,7 +316,7 @@ impl Protocol for Redis {
             | Message::StartHandover(header)
             | Message::Publish(header, _) => {
                 if self.read_header(node, ctx, from, header) {
-                    self.entry(node, ctx, from, message);
+                    self.handle_from_member(node, ctx, from, message);
                 }
             }
         }

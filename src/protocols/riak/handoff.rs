@@ -26,7 +26,7 @@ const MAX_FORCED_TRANSFERS: usize = 8;
 pub(super) const SHAPE: Shape = (1_024, 2);
 
 impl Document {
-    /// Returns the replica nodes for ring position `index`: the next `copies` distinct partition owners.
+    /// Returns the replica nodes for `position`: the next `copies` distinct partition owners.
     pub fn targets(&self, position: u64, copies: u32) -> Vec<NodeId> {
         self.owners.from(position).take(copies as usize).collect()
     }

@@ -138,7 +138,7 @@ impl Message {
             Self::Known(_) => (8, 2 * WORD + CLOCK),
             Self::Prune(_) => (8, 2 * WORD),
             Self::Compare(_) => (9, 2 * WORD),
-            Self::Metadata(update_entry) => (9, WORD + update_entry.0.len() as u32 * (NAME_BYTES + CLOCK + 100)),
+            Self::Metadata(metadata) => (9, WORD + metadata.0.len() as u32 * (NAME_BYTES + CLOCK + 100)),
             Self::CheckMailbox(_) => (10, 2 * WORD),
             Self::MailboxOk(_) | Self::Accepted(_) => (13, 2 * WORD),
             Self::Task(.., task) => (10, 2 * WORD + text(&task.key) + task.context.size() as u32),
@@ -149,7 +149,7 @@ impl Message {
             Self::Written(_, key, _) => (13, 2 * WORD + text(key)),
             Self::Handoff(_, entries) => (14, WORD + entry_bytes(entries)),
             Self::Taken(_) => (13, WORD),
-            Self::Compared(_, update_entry) => (15, WORD + update_entry.bytes()),
+            Self::Compared(_, comparison) => (15, WORD + comparison.bytes()),
         };
         Wire { kind, payload: HEADER + bytes, tells: self.tells(), opens: true, stream: true }
     }
@@ -157,7 +157,7 @@ impl Message {
     fn tells(&self) -> bool {
         match self {
             Self::Broadcast(_) => true,
-            Self::Metadata(entry) => !entry.0.is_empty(),
+            Self::Metadata(metadata) => !metadata.0.is_empty(),
             _ => false,
         }
     }
@@ -166,7 +166,7 @@ impl Message {
     pub fn carries(&self, update: Update) -> bool {
         match self {
             Self::Broadcast(notice) => notice.update.covers(update),
-            Self::Metadata(entry) => entry.0.iter().any(|entry| entry.update.covers(update)),
+            Self::Metadata(metadata) => metadata.0.iter().any(|entry| entry.update.covers(update)),
             _ => false,
         }
     }

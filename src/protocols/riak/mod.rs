@@ -326,7 +326,7 @@ impl Protocol for Riak {
             Message::Known(notice) => node.trees.settle(from, notice),
             Message::Prune(root) => node.trees.set(*root, from, false),
             Message::Compare(digest) => self.compare(node, ctx, from, *digest),
-            Message::Metadata(entry) => self.repair(node, ctx, from, &entry.0, entry.1),
+            Message::Metadata(metadata) => self.repair(node, ctx, from, &metadata.0, metadata.1),
             _ => self.handle_store_message(node, ctx, from, message),
         }
         if node.admission.is_some() {

@@ -28,7 +28,7 @@ use crate::kit::broadcast_queue::retransmit_limit;
 use crate::kit::content::{self, Content, GRACE, Payload, Rule};
 use crate::kit::repair::{self, Direction, Exchange};
 use crate::kit::small_list::SmallList;
-use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, UpdateEntry, Updates, VALUE_BYTES, entry_bytes};
+use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, UpdateEntry, Updates, VALUE_BYTES, updates_bytes};
 use crate::knob::{Problem, Zero};
 use crate::protocol::{
     Alarm, Context, FastPath, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter,
@@ -317,13 +317,13 @@ impl<V: Payload> Protocol for RumorOf<V> {
 
     #[inline(always)]
     fn wire(&self, message: &Message<V>) -> Wire {
-        let entry = message.updates();
+        let entries = message.updates();
         let named = match message {
             Message::Feedback { feedback, .. } => feedback.len() as u32,
             _ => 0,
         };
-        let content = entry.iter().map(|entry| entry.payload.bytes()).sum::<u32>();
-        let plain = HEADER_BYTES + entry_bytes(entry.len() as u32, self.value_bytes) + content + named * NAME_BYTES;
+        let content = entries.iter().map(|entry| entry.payload.bytes()).sum::<u32>();
+        let plain = HEADER_BYTES + updates_bytes(entries.len() as u32, self.value_bytes) + content + named * NAME_BYTES;
         let (kind, payload) = match message {
             Message::Push(_) => (0, plain),
             Message::Request => (1, plain),
@@ -336,7 +336,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
         Wire {
             kind,
             payload,
-            tells: !entry.is_empty(),
+            tells: !entries.is_empty(),
             opens: message.opens_contact() || matches!(message, Message::Repair(m) if m.opens()),
             stream: false,
         }
@@ -423,7 +423,7 @@ impl Portable for Rumor {
             Message::Push(updates) | Message::Exchange(updates) | Message::Reply(updates) => {
                 updates.iter().all(|entry| entry.update.is_plausible(nodes))
             }
-            Message::Feedback { feedback, .. } => feedback.iter().all(|feedback| feedback.update.is_plausible(nodes)),
+            Message::Feedback { feedback, .. } => feedback.iter().all(|item| item.update.is_plausible(nodes)),
             Message::Request | Message::Busy => true,
             Message::Repair(message) => self.repair.is_plausible(message, nodes),
         }
@@ -447,10 +447,10 @@ impl Rumor {
         (Node::default(), knowing)
     }
 
-    /// Returns the kind and size of an `Exchange` message that carries `told` updates.
-    fn wire_of(&self, entry: u32) -> Wire {
+    /// Returns the kind and size of an `Exchange` message that carries `count` updates.
+    fn wire_of(&self, count: u32) -> Wire {
         let update = UpdateEntry::from(Update::default());
-        self.wire(&Message::Exchange((0..entry).map(|_| update).collect()))
+        self.wire(&Message::Exchange((0..count).map(|_| update).collect()))
     }
 }
 

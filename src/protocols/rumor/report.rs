@@ -114,9 +114,9 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
             Message::Repair(repair) => self.repair.card(repair),
             Message::Request => Card::titled("Send me your updates."),
             Message::Busy => Card::titled("I am at my connection limit."),
-            Message::Feedback { feedback, .. } => Card::new(feedback.iter().map(|feedback| {
-                let label = if feedback.needed { "New to me" } else { "Already known" };
-                Row::new(label, vec![Item::write(feedback.update)])
+            Message::Feedback { feedback, .. } => Card::new(feedback.iter().map(|item| {
+                let label = if item.needed { "New to me" } else { "Already known" };
+                Row::new(label, vec![Item::write(item.update)])
             })),
             _ if message.updates().is_empty() => Card::titled("No updates."),
             _ => cards::updates(message.updates(), Keys::ONE),

@@ -242,8 +242,8 @@ pub(super) fn learned_this_round<V: Payload>(node: &Node<V>, ctx: &Context<'_, R
 /// Returns the hot updates that the node may send now.
 #[inline(always)]
 pub(super) fn hot<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>) -> Updates<V> {
-    let entry = node.table.rows().iter().filter(|row| row.state.hot && !is_fresh(row, ctx.sync_round));
-    entry.map(Row::entry).collect()
+    let rows = node.table.rows().iter().filter(|row| row.state.hot && !is_fresh(row, ctx.sync_round));
+    rows.map(Row::entry).collect()
 }
 
 pub(super) fn stop_spreading<V: Payload>(row: &mut Row<RumorState, V>, ctx: &mut Context<'_, RumorOf<V>>) {

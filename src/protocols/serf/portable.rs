@@ -12,9 +12,9 @@ const LATEST: u32 = 1 << 28;
 impl Portable for Serf {
     fn is_plausible(&self, packet: &Packet, to: NodeId, nodes: u32) -> bool {
         let is_intent = |intent: &Intent| intent.ltime < LATEST && (1..=nodes).contains(&intent.subject.number());
-        let serf = match &packet.serf {
+        let is_payload_plausible = match &packet.serf {
             SerfPayload::Nothing => true,
-            SerfPayload::Broadcasts(broadcast) => broadcast.intents.iter().all(is_intent),
+            SerfPayload::Broadcasts(broadcasts) => broadcasts.intents.iter().all(is_intent),
             SerfPayload::State(state) => {
                 let clocks = [state.ltime, state.event_ltime].iter().all(|time| (1..LATEST).contains(time));
                 clocks
@@ -24,7 +24,7 @@ impl Portable for Serf {
         };
         let is_event =
             |event: &Event| event.ltime < LATEST && event.bytes <= MAX_BYTES && event.update.is_plausible(nodes);
-        serf && packet.events().all(is_event) && self.swim.is_plausible(&packet.memberlist, to, nodes)
+        is_payload_plausible && packet.events().all(is_event) && self.swim.is_plausible(&packet.memberlist, to, nodes)
     }
 
     fn telling(&self, updates: Vec<Update>) -> Option<Packet> {

@@ -97,7 +97,7 @@ impl Packet {
         match &self.serf {
             SerfPayload::Nothing => card,
             SerfPayload::State(state) => card.with([Row::detail("Lamport time", state.ltime)]),
-            SerfPayload::Broadcasts(broadcast) => card.with(broadcast.intents.iter().map(|intent| {
+            SerfPayload::Broadcasts(broadcasts) => card.with(broadcasts.intents.iter().map(|intent| {
                 let label = if matches!(intent.kind, Kind::Join) { "Join intent" } else { "Leave intent" };
                 Row { version: Some(intent.ltime), ..Row::detail(label, format!("node {}", global(intent.subject))) }
             })),

@@ -86,14 +86,17 @@ impl Swim {
     /// Sends a datagram that piggybacks only the given membership update.
     pub(super) fn send_with(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, update: MemberUpdate) {
         let bytes = self.config.format.body_bytes(&body) + update.bytes() + 3 * COMPOUND;
-        ctx.send(to, Message { body, member_updates: SmallList::One(update), entry: SmallList::None, bytes });
+        ctx.send(to, Message { body, member_updates: SmallList::One(update), broadcasts: SmallList::None, bytes });
     }
 
-    /// Sends a message over TCP, together with the user updates in `told`.
-    pub(super) fn send_stream(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, entry: &[Update]) {
-        let events = self.compressed(entry.len() as u32 * (EVENT + self.config.payload_bytes));
+    /// Sends a message over TCP, together with the user updates in `updates`.
+    pub(super) fn send_stream(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, updates: &[Update]) {
+        let events = self.compressed(updates.len() as u32 * (EVENT + self.config.payload_bytes));
         let bytes = self.config.format.body_bytes(&body) + events;
-        ctx.send(to, Message { body, member_updates: SmallList::None, entry: entry.iter().copied().collect(), bytes });
+        ctx.send(
+            to,
+            Message { body, member_updates: SmallList::None, broadcasts: updates.iter().copied().collect(), bytes },
+        );
     }
 
     /// Builds a datagram with membership updates first and user broadcasts second, so churn can starve the latter.
@@ -103,7 +106,7 @@ impl Swim {
             bytes: self.config.format.body_bytes(&body),
             body,
             member_updates: SmallList::None,
-            entry: SmallList::None,
+            broadcasts: SmallList::None,
         };
         if !node.member_updates.is_empty() || !node.broadcasts.is_empty() {
             self.fill(node, ctx, &mut packet);
@@ -118,7 +121,8 @@ impl Swim {
         let mut left = budget;
         packet.member_updates = node.member_updates.take(&mut left, COMPOUND, limit);
         if let spreading @ 1.. = node.broadcasts.len() {
-            packet.entry = node.broadcasts.take(&mut left, COMPOUND, limit).iter().map(|entry| entry.update).collect();
+            packet.broadcasts =
+                node.broadcasts.take(&mut left, COMPOUND, limit).iter().map(|entry| entry.update).collect();
             (node.broadcasts.len()..spreading).for_each(|_| ctx.note(Note::Spreading(false)));
         }
         packet.bytes += budget - left + if budget == left { 0 } else { COMPOUND };
@@ -131,8 +135,8 @@ impl Swim {
     }
 
     /// Handles the user broadcasts received from `from`.
-    pub(super) fn receive(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, entry: &[Update], means: Means) {
-        for update in entry {
+    pub(super) fn receive(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, updates: &[Update], means: Means) {
+        for update in updates {
             if self.take_up(node, ctx, *update, from, means) {
                 ctx.note(Note::Needed(*update));
             } else {

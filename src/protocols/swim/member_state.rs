@@ -76,16 +76,16 @@ impl MemberState {
         usize::from(self.index)
     }
 
-    /// Returns whether the update `news` overrides this state, or may confirm a suspicion. The rules are tabulated in
+    /// Returns whether `update` overrides this state, or may confirm a suspicion. The rules are tabulated in
     /// `members.rs`.
     #[inline]
-    pub fn yields_to(self, broadcast: Self) -> bool {
-        let (held, entry) = (self.incarnation(), broadcast.incarnation());
-        if broadcast.state_bits() == State::Alive as u16 {
-            return entry > held;
+    pub fn yields_to(self, update: Self) -> bool {
+        let (held, theirs) = (self.incarnation(), update.incarnation());
+        if update.state_bits() == State::Alive as u16 {
+            return theirs > held;
         }
-        let last_to_yield = if broadcast.is_gone() { State::DeclaredDead } else { State::Suspect };
-        (entry >= held) & (self.code != Self::UNKNOWN.code) & (self.state_bits() <= last_to_yield as u16)
+        let last_to_yield = if update.is_gone() { State::DeclaredDead } else { State::Suspect };
+        (theirs >= held) & (self.code != Self::UNKNOWN.code) & (self.state_bits() <= last_to_yield as u16)
     }
 
     /// A fast filter for [`yields_to`](Self::yields_to), with no false negatives and few false positives. It takes one

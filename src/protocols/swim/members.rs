@@ -63,35 +63,32 @@ impl Swim {
     /// Applies a list of membership updates. Most are stale, so each batch is filtered cheaply first.
     #[inline]
     pub(super) fn learn_all(&self, node: &mut Node, ctx: &mut Ctx<'_>, member_updates: &[MemberUpdate]) {
-        for member_updates in member_updates.chunks(BATCH) {
-            let prefetches = self.is_large() && member_updates.len() > 2;
+        for batch in member_updates.chunks(BATCH) {
+            let prefetches = self.is_large() && batch.len() > 2;
             if prefetches {
                 prefetch_node(node);
-                ctx.commons.prefetch(ctx.me, member_updates.iter().map(MemberUpdate::subject));
+                ctx.commons.prefetch(ctx.me, batch.iter().map(MemberUpdate::subject));
                 node.member_updates.prefetch_tail();
             }
             let mut held = [MemberState::UNKNOWN; BATCH];
-            let entry = member_updates
-                .iter()
-                .zip(&mut held)
-                .map(|(update, held)| (update.subject(), (update.member_state(), held)));
-            let mut broadcast = ctx.commons.which(ctx.me, entry, |member_state, (entry, held)| {
+            let incoming =
+                batch.iter().zip(&mut held).map(|(update, held)| (update.subject(), (update.member_state(), held)));
+            let mut fresh = ctx.commons.which(ctx.me, incoming, |member_state, (theirs, held)| {
                 *held = member_state;
-                member_state.may_yield_to(entry)
+                member_state.may_yield_to(theirs)
             });
-            if prefetches && broadcast != 0 {
-                let deaths =
-                    set_bits(broadcast).filter(|index| member_updates[*index].member_state().is_gone()).count();
-                node.suspicions.prefetch(set_bits(broadcast).map(|index| held[index].index()));
+            if prefetches && fresh != 0 {
+                let deaths = set_bits(fresh).filter(|index| batch[*index].member_state().is_gone()).count();
+                node.suspicions.prefetch(set_bits(fresh).map(|index| held[index].index()));
                 // Declaring a member dead moves the last suspicion into the freed index, so prefetch the states of the
                 // last suspects too.
                 node.suspicions.last_subjects(deaths).for_each(|subject| _ = black_box(member_state(ctx, subject)));
             }
             // Clear the bits of repeated accusations. The processor cannot predict which those are, so avoid branching.
-            for index in set_bits(broadcast) {
-                broadcast ^= u32::from(is_repeated(node, held[index], member_updates[index])) << index;
+            for index in set_bits(fresh) {
+                fresh ^= u32::from(is_repeated(node, held[index], batch[index])) << index;
             }
-            set_bits(broadcast).for_each(|index| self.learn(node, ctx, member_updates[index]));
+            set_bits(fresh).for_each(|index| self.learn(node, ctx, batch[index]));
         }
     }
 

@@ -18,7 +18,7 @@ pub struct Message {
     /// The piggybacked membership updates.
     pub member_updates: SmallList<MemberUpdate>,
     /// The piggybacked user broadcasts.
-    pub entry: SmallList<Update>,
+    pub broadcasts: SmallList<Update>,
     /// The size in bytes, excluding transport headers.
     pub bytes: u32,
 }
@@ -55,16 +55,17 @@ impl Message {
         if self.body.is_stream() {
             return Vec::new();
         }
-        let part = |member_updates, entry| Self { member_updates, entry, ..Self::idle() };
+        let part = |member_updates, broadcasts| Self { member_updates, broadcasts, ..Self::idle() };
         let priority = |member_update: &MemberUpdate| {
             if member_update.member_state().is_alive() { Priority::High } else { Priority::Normal }
         };
-        let (member_updates, entry) = (std::mem::take(&mut self.member_updates), std::mem::take(&mut self.entry));
+        let (member_updates, broadcasts) =
+            (std::mem::take(&mut self.member_updates), std::mem::take(&mut self.broadcasts));
         let member_updates = member_updates
             .iter()
             .map(|member_update| (priority(member_update), part(SmallList::One(*member_update), SmallList::None)));
         member_updates
-            .chain(entry.iter().map(|update| (Priority::Normal, part(SmallList::None, SmallList::One(*update)))))
+            .chain(broadcasts.iter().map(|update| (Priority::Normal, part(SmallList::None, SmallList::One(*update)))))
             .collect()
     }
 }

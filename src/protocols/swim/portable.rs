@@ -14,12 +14,12 @@ impl Portable for Swim {
             }
             _ => true,
         };
-        body && message.member_updates.iter().all(|member_update| is_fact(member_update, nodes))
-            && message.entry.iter().all(|update| update.is_plausible(nodes))
+        body && message.member_updates.iter().all(|member_update| is_valid_update(member_update, nodes))
+            && message.broadcasts.iter().all(|update| update.is_plausible(nodes))
     }
 
-    fn telling(&self, entry: Vec<Update>) -> Option<Message> {
-        Some(Message { entry: entry.into(), ..Message::idle() })
+    fn telling(&self, updates: Vec<Update>) -> Option<Message> {
+        Some(Message { broadcasts: updates.into(), ..Message::idle() })
     }
 }
 
@@ -28,7 +28,7 @@ fn exists(node: NodeId, nodes: u32) -> bool {
 }
 
 /// Returns whether `update` is a valid membership update. `DeclaredDead` is a local state, so it is never valid in one.
-fn is_fact(update: &MemberUpdate, nodes: u32) -> bool {
+fn is_valid_update(update: &MemberUpdate, nodes: u32) -> bool {
     let member_state = update.member_state();
     let is_news = member_state != MemberState::UNKNOWN && member_state.state() != Some(State::DeclaredDead);
     is_news && member_state.is_plausible() && exists(update.subject(), nodes) && exists(update.source(), nodes)

@@ -23,9 +23,9 @@ impl Swim {
     }
 
     pub(super) fn send_state(&self, node: &Node, ctx: &mut Ctx<'_>, to: NodeId, body: fn(Box<[MemberState]>) -> Body) {
-        let entry: Vec<Update> = node.heard.rows().iter().map(|row| row.update).collect();
+        let updates: Vec<Update> = node.heard.rows().iter().map(|row| row.update).collect();
         let body = body(ctx.commons.all(ctx.me));
-        self.send_stream(ctx, to, body, &entry);
+        self.send_stream(ctx, to, body, &updates);
     }
 
     /// Merges a peer's member list. A member that the peer lists as dead is only suspected here, so that it can refute.

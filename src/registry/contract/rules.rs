@@ -2,7 +2,8 @@
 
 use crate::engine::{Engine, Status};
 use crate::kit::{content, repair};
-use crate::knob::{Kind, Knob, Latency, Value};
+use crate::knob::{Kind, Knob, Value};
+use crate::latency::Latency;
 use crate::observe::Fate;
 use crate::protocol::NodeId;
 use crate::registry::{Entry, Registry, SetupError};

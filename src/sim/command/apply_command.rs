@@ -25,7 +25,7 @@ impl dyn Control + '_ {
                 let how = if *empty { Start::Wiped } else { Start::Recovered };
                 self.select(selection, &|up| !up).into_iter().for_each(|node| self.start(node, how));
             }
-            Command::Custom(own) => self.apply_own_command(own),
+            Command::Custom(custom) => self.apply_custom_command(custom),
             Command::AddNode(contact) => self.add_node(*contact),
             Command::Drop(target) => self.drop_in_flight(target),
             Command::Rolling(rolling) => self.roll(rolling),
@@ -56,7 +56,7 @@ impl dyn Control + '_ {
     }
 
     /// Applies a protocol-specific command that has passed [`check`].
-    fn apply_own_command(&mut self, custom: &Custom) {
+    fn apply_custom_command(&mut self, custom: &Custom) {
         let Some(needs) = self.deeds().iter().find(|deed| deed.name == custom.deed).map(|deed| deed.needs) else {
             return;
         };

@@ -173,8 +173,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.trace(|tracer, now| tracer.process(now, node, Process::of(&node_event)));
         let waiting = self.machines.as_mut().map(|machines| machines.crash(node)).unwrap_or_default();
         for waiting in waiting {
-            if let Waiting::Message(index) = waiting {
-                self.deliver(index);
+            if let Waiting::Message(slot) = waiting {
+                self.deliver(slot);
             }
         }
         self.end_connections(node);

@@ -25,7 +25,9 @@ mod selection;
 pub mod view;
 
 use crate::ids::NodeId;
-use crate::knob::{Latency, Problem, nearest, parse_latency};
+use crate::knob::Problem;
+use crate::latency::{Latency, parse_latency};
+use crate::text::nearest;
 use crate::time::{Duration, Instant, parse_duration};
 use std::fmt;
 use std::rc::Rc;

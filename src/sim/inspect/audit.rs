@@ -33,7 +33,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Checks that the number of stored messages equals the number waiting in the queue, in inboxes and in TCP.
     fn audit_messages(&self) -> Result<(), String> {
         let mut awaited = self.rounds.immediate.len() + self.tcp.message_count();
-        awaited += self.machines.as_ref().map_or(0, |machines| machines.letters());
+        awaited += self.machines.as_ref().map_or(0, |machines| machines.message_count());
         self.queue.each(&mut |_, queued| {
             awaited += usize::from(matches!(queued, QueuedEvent::Arrival(_) | QueuedEvent::Landed(_)));
         });

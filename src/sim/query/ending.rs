@@ -1,10 +1,11 @@
 //! The conditions for ending a run, shared by the lab, “What if” and the lessons.
 
 use super::Cluster;
-use crate::knob::{Problem, nearest};
+use crate::knob::Problem;
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Protocol, Update};
 use crate::sim::Simulation;
+use crate::text::nearest;
 use crate::time::{Duration, Instant, parse_duration};
 use serde::{Deserialize, Serialize};
 use std::str::FromStr;

@@ -4,7 +4,7 @@ use super::{Matcher, path_of};
 use crate::advise::messages::{self, fill};
 use crate::advise::schema::reading::{Fate, Line};
 use crate::advise::schema::values::{is_misspelling, letters, safe_name};
-use crate::knob::nearest;
+use crate::text::nearest;
 use std::collections::BTreeSet;
 
 /// The minimum length of a key that is reported wherever it occurs. Shorter ones, such as `profile`, are common words.

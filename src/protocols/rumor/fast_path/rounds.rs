@@ -165,19 +165,19 @@ impl Rounds {
     fn add(&self, total: &mut FastPathResult, count: &Count, known: u64) {
         let Count { knew, target_knew, both_knew } = *count;
         let contacts = if self.rumor.mode == Direction::Push { knew } else { u64::from(self.nodes) };
-        let entry = if self.rumor.mode == Direction::Pull { 0 } else { knew };
+        let pushes = if self.rumor.mode == Direction::Pull { 0 } else { knew };
         let replies = if self.rumor.mode == Direction::Push { 0 } else { target_knew };
-        let needed_told = entry - if entry > 0 { both_knew } else { 0 };
-        let needed = needed_told + if replies > 0 { replies - both_knew } else { 0 };
+        let needed_pushes = pushes - if pushes > 0 { both_knew } else { 0 };
+        let needed = needed_pushes + if replies > 0 { replies - both_knew } else { 0 };
         let now = self.now();
         let learned = known - knew;
         total.events += u64::from(self.nodes) + contacts + replies;
         total.sent += contacts + replies;
         total.delivered += contacts + replies;
-        total.telling += entry + replies;
-        total.bytes += (entry + replies) * self.bytes(true) + (contacts - entry) * self.bytes(false);
+        total.telling += pushes + replies;
+        total.bytes += (pushes + replies) * self.bytes(true) + (contacts - pushes) * self.bytes(false);
         total.useful += needed;
-        total.redundant += entry + replies - needed;
+        total.redundant += pushes + replies - needed;
         total.needed += needed;
         total.needed_sum = total.needed_sum + now.since(Instant::ZERO) * needed;
         total.heard += learned;
@@ -189,13 +189,13 @@ impl Rounds {
 }
 
 impl FastPath for Rounds {
-    fn run(&mut self, seed: u32, writer: NodeId, course: RunLimits) -> FastPathResult {
+    fn run(&mut self, seed: u32, writer: NodeId, limits: RunLimits) -> FastPathResult {
         self.begin(seed, writer);
         let mut total =
             FastPathResult { update: Update { subject: writer, version: 1 }, knowing: 1, ..FastPathResult::default() };
-        let max_rounds = course.latest.micros() / self.rumor.interval.micros();
+        let max_rounds = limits.latest.micros() / self.rumor.interval.micros();
         let nodes = u64::from(self.nodes);
-        let goes_on = |knowing| knowing < nodes || !course.ends_when_all_know;
+        let goes_on = |knowing| knowing < nodes || !limits.ends_when_all_know;
         while goes_on(total.knowing) && self.rounds < max_rounds {
             self.rounds += 1;
             let count = match self.rumor.mode {
@@ -206,7 +206,7 @@ impl FastPath for Rounds {
             self.add(&mut total, &count, known);
             total.knowing = known;
         }
-        total.at = if goes_on(total.knowing) { course.latest } else { self.now() };
+        total.at = if goes_on(total.knowing) { limits.latest } else { self.now() };
         total
     }
 

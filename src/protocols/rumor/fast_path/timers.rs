@@ -11,7 +11,7 @@ use super::super::Rumor;
 use crate::dice::{self, Dice, Purpose};
 use crate::fingerprint::Fingerprint;
 use crate::kit::repair::Direction;
-use crate::knob::Latency;
+use crate::latency::Latency;
 use crate::protocol::{FastPath, FastPathResult, MAX_PEERS, NodeId, Protocol, RunLimits, Update};
 use crate::settings::{MAX_NODES, Settings};
 use crate::time::{Duration, Instant};
@@ -267,13 +267,13 @@ struct Count {
 }
 
 impl FastPath for Timers {
-    fn run(&mut self, seed: u32, writer: NodeId, course: RunLimits) -> FastPathResult {
+    fn run(&mut self, seed: u32, writer: NodeId, limits: RunLimits) -> FastPathResult {
         self.begin(seed, writer);
-        let (mut count, mut end) = (Count::default(), course.latest.micros());
+        let (mut count, mut end) = (Count::default(), limits.latest.micros());
         // Timers due at time zero fire before the update is written.
         self.ring(0, &mut count);
         self.learn(writer.index() as u32);
-        let slot = self.spread(&mut end, course.ends_when_all_know, &mut count);
+        let slot = self.spread(&mut end, limits.ends_when_all_know, &mut count);
         if count.heard + 1 == u64::from(self.nodes) {
             self.saturate(slot, end, &mut count);
         }
