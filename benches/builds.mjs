@@ -1,13 +1,9 @@
 // Compares two builds of the engine: node benches/builds.mjs OLD_PKG [WORKLOAD...] [PROTOCOL...]
 // The workloads are `crash` (the default), `healthy`, `limit` (healthy, at the protocol's node limit), `partition`,
 // `no-partition` (the same run without its faults) and `restart` (of a third of the nodes, at the node limit).
-// OLD_PKG is a folder that `wasm-pack build` made; the new build is pkg/. They take turns, each with its own newest
-// models, and each protocol gets a fresh instance. Ratios are new to old: the least CPU time, and the instance's memory.
-//
-// `pkg partition no-partition dynamo riak cassandra` measures the cost of the TCP model. On an AMD EPYC, a ten-minute
-// partition into halves multiplied the CPU time by 12 for 200 Dynamo nodes, by 1.6 for 100 Riak nodes and by 1.8 for
-// 200 Cassandra nodes. Dynamo and Riak keep dialing the other side. Cassandra's gossip waits in its queues, which
-// raised its memory from 109 to 276 MiB.
+// OLD_PKG is a folder that `wasm-pack build` made; the new build is pkg/. They take turns, and each protocol
+// gets a fresh instance. Ratios are new to old: the least CPU time, and the instance's memory.
+// `pkg partition no-partition dynamo riak cassandra` measures the cost of the TCP model.
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';

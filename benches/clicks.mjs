@@ -1,6 +1,5 @@
 // Measures whether clicks slow down in a long run: node benches/clicks.mjs [CHECKOUT]
 // The page's worker kills or restarts a node every 30 simulated seconds. Times are medians of CPU time, without painting.
-// On an AMD EPYC, with up to 24 nodes, the hundredth click took 0.5 to 1.6 times as long as the tenth (four runs).
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';

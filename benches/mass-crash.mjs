@@ -1,7 +1,6 @@
 // Times workload W4 in Chromium, second by second: node benches/mass-crash.mjs [PKG...]
 // Each PKG is a folder that `wasm-pack build` made; the default is pkg/. Several builds take turns after each simulated
 // second, so that they share the machine's ups and downs. Times are CPU time of the page's thread, with nothing drawn.
-// The slowest second is slower than real time, because each message waits for several cache misses in a row.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

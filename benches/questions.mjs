@@ -1,7 +1,6 @@
 // Measures what a question adds to playback: node benches/questions.mjs [OLD_PKG] [--only REGEX]
 // Each run plays 60 frames per simulated second, with and without the report. The ratio is of the least CPU times.
-// A run always keeps its record. To include that cost, give the pkg/ of release 0.2.2, which keeps none, as the baseline.
-// On an AMD EPYC, a question multiplied the worker's time per frame by 1.0 to 1.8, not counting look-ahead.
+// A run always keeps its record, so that cost counts only against an OLD_PKG that keeps none. Look-ahead is not counted.
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';

@@ -1,6 +1,5 @@
 // Times "Why does it believe this?" in the built engine: node benches/why.mjs [NODES] [PROTOCOL...]
 // Each run has a write at 10 s and a crash at 20 s, and is asked at 60 s. Times are CPU time, the best of three.
-// On two cores of an AMD EPYC, the slowest explanation at 100 nodes took 143 ms.
 import { loadEngine } from '../tests/page/lessons/engine.js';
 import { cpuMs } from './cpu-time.mjs';
 
