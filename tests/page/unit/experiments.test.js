@@ -63,11 +63,20 @@ const standing = () => ({
 const barActions = () => [...document.querySelectorAll('#deck button')].map(({ dataset }) => dataset.action);
 
 test('each way of closing a trial restores the run', async () => {
-  for (const action of ['whatIf', 'closeWhatIf', 'undoChange', 'workbench', 'title', 'compare']) {
+  const browserInputs = {
+    Escape: () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true })),
+    Back: () => history.back(),
+  };
+  for (const action of ['whatIf', 'closeWhatIf', 'undoChange', 'workbench', 'title', 'compare', 'Escape', 'Back']) {
     const before = await lecture(SWIM, ['kill 3', 'restart 3']);
     await change('loss', '30%');
     await change('nodes', '9');
-    await press(action);
+    if (action in browserInputs) {
+      browserInputs[action]();
+      await until(() => app.run.shown.nodes !== 9);
+    } else {
+      await press(action);
+    }
     await frame(0);
     assert.deepEqual(standing(), before, action);
     assert.ok(state.is(['undoChange', 'compare'].includes(action) ? 'choosing' : 'closed'), action);
@@ -184,25 +193,36 @@ test('the verdict says when a shape has ended the stop rule, and tells a size as
   assert.match(caption(), /^10× the nodes: .+ time, and 10× the load on the busiest node\.$/);
 });
 
-test('the run on stage has the result of its sample, also where the seed draws the victim or the keys', async () => {
-  for (const [protocol, name, value] of [
-    ['swim', 'loss', '30%'],
-    ['dynamo', 'loss', '30%'],
-    ['rumor', 'fanout', '2'],
+/** Tries a setting with eight nodes, and returns the typical one of the samples that What if measures. */
+async function typicalSample(protocol, name, value) {
+  const start = scenario(`protocol ${protocol}; nodes 8`);
+  await lecture(start, []);
+  await change(name, value);
+  await reveal();
+  const { before, after } = glue.own_experiment(start, glue.with_setting(start, name, value), name);
+  const { scope } = glue.question(before, after, name);
+  const samples = glue.measure(after, scope, 1, 9);
+  const { seed, results } = samples[typicalOf(samples)];
+  return { setup: glue.with_seed(after, seed), valueOf: (measure) => results[scope.measures.indexOf(measure)].value };
+}
+
+test('the run on stage has the result of its sample, also where the seed draws the victim', async () => {
+  for (const [protocol, name, value, measure] of [
+    ['swim', 'loss', '30%', 'detection-time'],
+    ['rumor', 'fanout', '2', 'spread-time'],
   ]) {
-    const start = scenario(`protocol ${protocol}; nodes 8`);
-    await lecture(start, []);
-    await change(name, value);
-    await reveal();
-    const { before, after } = glue.own_experiment(start, glue.with_setting(start, name, value), name);
-    const { scope } = glue.question(before, after, name);
-    const samples = glue.measure(after, scope, 1, 9);
-    const seed = 1 + typicalOf(samples);
-    assert.equal(Number(app.setup.seed), seed, protocol);
-    const unnamed = app.setup.commands.map((command) => command.replace(' pizza', ''));
-    assert.deepEqual(unnamed, glue.with_seed(after, seed).commands, protocol);
-    assert.deepEqual(glue.measure(app.setup, scope, seed, 1)[0].results[0], samples[seed - 1].results[0], protocol);
+    const sample = await typicalSample(protocol, name, value);
+    app.session.pause();
+    await app.run.seek(120e6);
+    await frame(0);
+    const [{ start, end }] = app.run.shown.questions.questions;
+    assert.equal((end - start) / 1e6, sample.valueOf(measure), protocol);
   }
+});
+
+test('a store on stage has the seed and the keys of its sample', async () => {
+  const { setup } = await typicalSample('dynamo', 'loss', '30%');
+  assert.deepEqual([app.setup.seed, app.run.history.commands], [setup.seed, setup.commands]);
 });
 
 test('the typical sample is near every median, and counts an outcome that never came as the latest', () => {
