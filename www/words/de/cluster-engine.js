@@ -69,6 +69,12 @@ export default {
   'not in a section that # is known to read': 'nicht an einer Stelle, an der # es bekanntermaßen liest',
   'no release has this key; it is proposed in #': 'keine Version hat diesen Schlüssel; er ist in # vorgeschlagen',
   'its effect is not modeled': 'die Wirkung ist nicht modelliert',
+  'The answer depends on #, which is # in one branch of this template and # in another. Render the template first.':
+    'Die Antwort hängt von # ab: In einem Zweig dieser Vorlage ist der Wert #, in einem anderen #. Rendere sie zuerst.',
+  'Gossip is on in only some branches of this template. Render the template first.':
+    'Gossip ist nur in manchen Zweigen dieser Vorlage aktiv. Rendere sie zuerst.',
+  'The answer depends on #, whose value cannot be used: #.':
+    'Die Antwort hängt von # ab, doch der Wert ist nicht verwendbar: #.',
   'the value comes from a variable or template that the input does not resolve':
     'der Wert stammt aus einer Variablen oder Vorlage, die die Eingabe nicht auflöst',
   'expected a value, not a block': 'erwartet wird ein Wert, kein Block',

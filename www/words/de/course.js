@@ -22,6 +22,7 @@ export default {
       further: 'Vertiefung: Redis',
     },
     forget: 'Von vorn anfangen',
+    confirmForget: 'Deinen Fortschritt samt geschafften Lektionen und Tipps löschen?',
     unknown: (/** @type {string} */ id) =>
       `Es gibt keine Lektion „${id}“. Alle, die es gibt, stehen oben unter „Lektionen“.`,
   },
@@ -71,6 +72,8 @@ export default {
     terms: (/** @type {number} */ terms) => plural(terms, { one: 'Fachbegriff', other: 'Fachbegriffe' }),
     gestures: { click: ['Klicke auf', 'Tippe auf'], openCard: ['Klicke mit rechts auf', 'Drücke lange auf'] },
     tryNext: (/** @type {string} */ next) => `Jetzt du: ${next}`,
+    done: (/** @type {string} */ task) => `✓ Geschafft: ${task}`,
+    reached: '✓ Ziel erreicht.',
     round: (/** @type {number} */ round) => `Runde ${count(round)}`,
     between: (/** @type {number} */ from, /** @type {number} */ to) =>
       from === to ? `${decimal(to, 1, 0)} Runden` : `${decimal(from, 1, 0)} bis ${decimal(to, 1, 0)} Runden`,
@@ -85,6 +88,10 @@ export default {
     notes: 'Notizen',
     answer: 'Antwort',
     end: 'Ende der Lektion',
+    nextLesson: (/** @type {string} */ name) => `Nächste Lektion: ${name}`,
+    endOfPlan: 'Das ist der letzte Schritt. „Zurück“ führt zum vorigen.',
+    blank: 'Das Bild ist ausgeblendet. Jede Taste holt es zurück.',
+    inWhatIf: '„Was wäre…“ ist offen. Bild auf wählt, Bild ab ändert oder drückt. Esc schließt.',
     options: 'Antworten',
     guess: (/** @type {string} */ guess) => `Die Klasse hat gewählt: ${guess}`,
     choose: 'Bild auf wählt eine Antwort, Bild ab legt sie fest. Zweimal Bild ab überspringt die Frage.',

@@ -397,11 +397,14 @@ export default {
   'was not delivered (node down)': 'nicht zugestellt (Knoten ausgefallen)',
   'was not delivered (partition)': 'nicht zugestellt (Partition)',
   'was rejected': 'abgewiesen',
+  Nodes: 'Knoten',
   '# must be #, not “#”.': '#: Hier muss # stehen, nicht „#“.',
   '# Did you mean “#”?': '# Meintest du „#“?',
   '# can only be set before a run starts. Start a new run to change it.':
     '# lässt sich nur vor einem Lauf einstellen; beginne damit einen neuen.',
   'Random neighbors must be from 1 to # for # nodes, not #.': 'Zufällige Nachbarn: von 1 bis # bei # Knoten, nicht #.',
+  '# requires the mesh topology, because its nodes contact each other directly.':
+    '# braucht die Topologie „Jeder mit jedem“ (mesh), weil sich die Knoten direkt kontaktieren.',
   'Unknown topology “#”. Available topologies: #.': 'Eine Topologie „#“ gibt es nicht; es gibt #.',
   'The neighbor lists include node #, but nodes are numbered 1 to #.':
     'Die Nachbarlisten nennen Knoten #; die Knoten haben die Nummern 1 bis #.',

@@ -16,6 +16,8 @@ export default {
     'Kein anderer Knoten ist im Ring, daher kann dieser nicht außer Dienst gestellt werden.',
   'Not enough live nodes to maintain the replication factor (RF = #, N = #). Add “force” to decommission anyway.':
     'Zu wenige Knoten für den Replikationsfaktor (RF = #, N = #). Mit „force“ geht der Knoten trotzdem.',
+  'The commands were corrected: in “read 1 -5” and “inject 1 -5”, -5 is now the value. For a range, write 1-5.':
+    'Die Befehle wurden korrigiert: In „read 1 -5“ und „inject 1 -5“ ist -5 jetzt der Wert. Schreibe für einen Bereich 1-5.',
   'The Riak model was corrected: quorums now count vnodes, and a read that times out still repairs.':
     'Das Riak-Modell wurde korrigiert: Quoren zählen jetzt Vnodes, und ein Lesevorgang repariert auch nach einem Timeout.',
   'The Riak model was corrected: a forwarded write now looks for a coordinator that responds.':

@@ -33,12 +33,29 @@ export const program = {
   open: 'Öffnen',
   again: 'Von vorn',
   classroom: 'Klasse prüfen',
+  links: 'Pro Zeile ein Name und ein Link, oder ein Formular-Export. Jedes Programm wird hier neu geprüft.',
   check: 'Prüfen',
   notGraded: 'Nicht geprüft',
   unfinished: 'Unvollständig',
   interrupted: (/** @type {number} */ graded, /** @type {number} */ all) =>
     `Die Prüfung wurde abgebrochen und ist unvollständig: ${graded} von ${all} fertig. Mit Prüfen beginnt sie neu.`,
-  noLink: 'In dieser Zeile steht kein Link.',
+  noLink: 'In dieser Zeile oder ihrer Link-Spalte steht kein Link.',
+  noStudents: 'Keine Zeile enthält einen Namen oder Link.',
+  noProgram: 'Dieser Link enthält kein Programm. Bitte um den von „Link“ unter dem Editor.',
+  severalLinks: (/** @type {number} */ links) =>
+    `Diese Zeile hat ${links} Links. Behalte den, der zählt, oder setze jeden mit Namen in eine eigene Zeile.`,
+  otherChallenge: (/** @type {string} */ label) => `Dieser Link gehört zu einer anderen Aufgabe: „${label}“`,
+  line: (/** @type {number} */ line) => `Zeile ${line}`,
+  nameAtLine: (/** @type {string} */ name, /** @type {number} */ line) => `${name} (Zeile ${line})`,
+  graded: (/** @type {number} */ graded, /** @type {number} */ all) => `${graded} von ${all} geprüft.`,
+  unread: (/** @type {number} */ lines) =>
+    `${lines} ${lines === 1 ? 'Zeile ließ' : 'Zeilen ließen'} sich nicht prüfen: 0 Punkte.`,
+  header: (/** @type {number} */ line) => `Zeile ${line} ist die Kopfzeile.`,
+  challengeChanged: 'Die Aufgabe hat sich geändert. „Prüfen“ liefert die neuen Punkte.',
+  openExport: 'CSV-Datei öffnen',
+  saveGrades: 'Punkte speichern (CSV)',
+  sharesProgram: 'Das Programm im Editor, das sich seit dem gezeigten Lauf geändert hat. Der Link startet seine Tests.',
+  explanation: 'Erklärung',
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} von ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,
@@ -55,6 +72,7 @@ export const program = {
     `${date} · ${lines} ${lines === 1 ? 'Zeile' : 'Zeilen'}`,
   points: (/** @type {number} */ points) => `${points} ${points === 1 ? 'Punkt' : 'Punkte'}`,
   total: (/** @type {number} */ score, /** @type {number} */ max) => `Punkte: ${score} von ${max}`,
+  totalSoFar: (/** @type {number} */ score, /** @type {number} */ max) => `Punkte bisher: ${score} von ${max}`,
   needsFile: (/** @type {string} */ name) =>
     `Dieser Link gehört zur Aufgabe „${name}“. Öffne ihre Aufgabendatei oder ziehe sie auf die Seite.`,
 };

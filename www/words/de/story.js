@@ -92,8 +92,9 @@ export const storyLines = {
       const [one, other] = sides.map((side) => side.ids || named(side));
       return sides.length === 2 ? `${one} von ${other} getrennt` : `In ${count(sides.length)} Gruppen getrennt`;
     },
-    heal: (a) => (a.isPartial ? 'Einige Verbindungen wiederhergestellt' : 'Netz verbunden'),
+    heal: (a) => (a.isPartial ? 'Einige Verbindungen wiederhergestellt' : 'Netz wieder verbunden'),
     join: (a) => `${subject(a)} ${a.isNew ? 'hinzugefügt' : 'dazugeholt'}`,
+    joined: (a) => `${named(a.nodes)} beigetreten`,
     leave: (a) => `${subject(a)} abgemeldet`,
     rolling: (a) => `Rolling Restart${a.isEmpty ? ' mit leeren Platten' : ''} begonnen`,
     failover: (a) => `Failover ${place(a)} angefordert`,

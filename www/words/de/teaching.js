@@ -22,7 +22,7 @@ export default {
     stored: 'Änderungen bleiben in diesem Browser unter Lektionen gespeichert.',
     mayExpire:
       'Safari kann Gespeichertes nach einer Woche löschen. Mit „Als Markdown speichern“ behältst du eine Kopie.',
-    unsaved: 'Der Browser konnte nicht speichern. Sichere eine Datei oder einen Link.',
+    unsaved: 'Der Browser konnte nicht speichern. Sichere eine Datei, bevor du gehst.',
     name: 'Titel',
     step: (/** @type {number} */ step) => `Schritt ${step}`,
     play: 'Lektion starten',
@@ -32,6 +32,8 @@ export default {
     editSource: 'Markdown bearbeiten',
     delete: 'Löschen',
     confirmDelete: (/** @type {string} */ name) => `„${name}“ löschen?`,
+    confirmReplace: (/** @type {string} */ name) =>
+      `Deine Lektion „${name}“ durch diese Datei ersetzen? „Abbrechen“ behält beide.`,
     syntax: (/** @type {string} */ limit) =>
       `## Schritt · > Notiz · - [ ] Falsche Antwort · - [x] Richtige Antwort · Bis ${limit}`,
     exactTimes: 'Die Zeiten sind exakt, damit die Lektion deinen Lauf wiederholt. Runden kann das Ergebnis ändern.',

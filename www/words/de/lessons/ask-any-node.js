@@ -7,7 +7,7 @@ export default {
     'Knoten 8.',
   steps: {
     meet: [
-      'Knoten 3 veröffentlicht die Adresse eines Ladens: {oak}.',
+      'Knoten 3 veröffentlicht die Adresse eines Ladens: {oak}. Keiner hört je auf.',
       'Jeder Knoten kennt die Adresse eines Ladens. Ein Client kann jeden fragen; unserer fragt die 8.',
     ],
     guess: 'Der Laden zieht um: {elm}. Nur Knoten 3 weiß es. Pro Runde ruft jeder zufällig einen an.',

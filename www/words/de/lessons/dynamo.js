@@ -10,7 +10,7 @@ export default {
     write: 'Knoten 2 fügt Pizza hinzu und antwortet dem Kunden, sobald W = 2 sie haben: ein Schreibquorum.',
     read: 'Lesen wartet auf R = 2 der 3. Unter je zweien ist einer, der geschrieben hat: R + W > N.',
     guess: 'Zwei der drei Replikate stürzen ab. Zum Schreiben braucht es weiter W = 2 Kopien.',
-    fallback: 'Der Client liest erst den Warenkorb. Ohne 3 und 4 fragt Knoten 2 die nächsten: 5 und 7.',
+    fallback: 'Der Client liest den Korb, bevor er Suppe hinzufügt. Ohne 3 und 4 fragt Knoten 2 nun 5 und 7.',
     hint: '5 und 7 heben die Daten für 3 und 4 als Hints auf. Diese zählen für W: ein Sloppy Quorum.',
     stale: 'Der Preis: Starten 3 und 4 jetzt neu und 2 stürzt ab, liest der Kunde einen Korb ohne Suppe.',
     handoff: 'Zurückgespult, Knoten 2 läuft noch. Die Übergabe: 5 und 7 liefern ihre Hints ab und löschen sie.',

@@ -5,7 +5,7 @@ export default {
     'Einer von 1.000 Knoten hat ein Update. In jeder Runde sendet es jeder informierte Knoten per Push an drei ' +
     'zufällige andere.',
   steps: {
-    guess: 'Einer von 1.000 Knoten hat ein Update. Informierte senden pro Runde an 3 andere, ohne Ende.',
+    guess: 'Einer von 1.000 Knoten hat ein Update. Informierte senden pro Runde an 3 Zufällige, ohne Ende.',
     start: [
       'Ein Knoten sendet an drei, dann senden vier an zwölf.',
       'Jeder informiert drei, also fast ×4 pro Runde: {counts}. Logarithmisch eine Gerade.',
