@@ -66,6 +66,12 @@ export default {
   'not in a section that # is known to read': 'no está donde se sabe que # lo lee',
   'no release has this key; it is proposed in #': 'ninguna versión tiene esta clave; se propone en #',
   'its effect is not modeled': 'su efecto no está modelado',
+  'The answer depends on #, which is # in one branch of this template and # in another. Render the template first.':
+    'La respuesta depende de #, que vale # en una rama de esta plantilla y # en otra. Genera antes el archivo.',
+  'Gossip is on in only some branches of this template. Render the template first.':
+    'El gossip solo está activo en algunas ramas de esta plantilla. Genera antes el archivo.',
+  'The answer depends on #, whose value cannot be used: #.':
+    'La respuesta depende de #, cuyo valor no se puede usar: #.',
   'the value comes from a variable or template that the input does not resolve':
     'el valor procede de una variable o plantilla que la entrada no resuelve',
   'expected a value, not a block': 'se esperaba un valor, no un bloque',

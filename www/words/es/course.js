@@ -22,6 +22,7 @@ export default {
       further: 'Para ampliar: Redis',
     },
     forget: 'Empezar de cero',
+    confirmForget: '¿Borrar tu progreso, con las lecciones terminadas y las predicciones?',
     unknown: (/** @type {string} */ id) =>
       `No hay ninguna lección «${id}». Todas las que hay están arriba, en «Lecciones».`,
   },
@@ -71,6 +72,8 @@ export default {
     terms: (/** @type {number} */ terms) => plural(terms, { one: 'Término técnico', other: 'Términos técnicos' }),
     gestures: { click: ['Haz clic en', 'Toca'], openCard: ['Haz clic derecho en', 'Mantén pulsado'] },
     tryNext: (/** @type {string} */ next) => `Ahora tú: ${next}`,
+    done: (/** @type {string} */ task) => `✓ Hecho: ${task}`,
+    reached: '✓ Objetivo cumplido.',
     round: (/** @type {number} */ round) => `Ronda ${count(round)}`,
     between: (/** @type {number} */ from, /** @type {number} */ to) =>
       from === to ? `${decimal(to, 1, 0)} rondas` : `de ${decimal(from, 1, 0)} a ${decimal(to, 1, 0)} rondas`,
@@ -85,6 +88,10 @@ export default {
     notes: 'Notas',
     answer: 'Respuesta',
     end: 'Fin de la lección',
+    nextLesson: (/** @type {string} */ name) => `Siguiente lección: ${name}`,
+    endOfPlan: 'Este es el último paso. «Anterior» vuelve al previo.',
+    blank: 'La imagen está oculta. Cualquier tecla o botón la recupera.',
+    inWhatIf: '«¿Y si…?» está abierto. Re Pág elige, y Av Pág cambia o pulsa. Esc lo cierra.',
     options: 'Opciones',
     guess: (/** @type {string} */ guess) => `La clase eligió: ${guess}`,
     choose: 'Re Pág elige una respuesta y Av Pág la confirma. Para saltar la pregunta, pulsa Av Pág dos veces.',

@@ -397,11 +397,15 @@ export default {
   'was not delivered (node down)': 'no entregado (nodo caído)',
   'was not delivered (partition)': 'no entregado (partición)',
   'was rejected': 'rechazado',
+  Nodes: 'Nodos',
+  Seed: 'Semilla',
   '# must be #, not “#”.': '#: aquí va #, no «#».',
   '# Did you mean “#”?': '# ¿Querías decir «#»?',
   '# can only be set before a run starts. Start a new run to change it.':
     '# solo se puede ajustar antes de empezar; comienza una prueba nueva con ese valor.',
   'Random neighbors must be from 1 to # for # nodes, not #.': 'Vecinos al azar: de 1 a # con # nodos, no #.',
+  '# requires the mesh topology, because its nodes contact each other directly.':
+    '# requiere la topología «Todos con todos» (mesh), porque sus nodos se contactan directamente.',
   'Unknown topology “#”. Available topologies: #.': 'No hay ninguna topología «#»; hay #.',
   'The neighbor lists include node #, but nodes are numbered 1 to #.':
     'Las listas de vecinos nombran el nodo #; los nodos van del 1 al #.',

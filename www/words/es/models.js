@@ -16,6 +16,8 @@ export default {
     'No hay otro nodo en el anillo, así que este no se puede retirar.',
   'Not enough live nodes to maintain the replication factor (RF = #, N = #). Add “force” to decommission anyway.':
     'No hay nodos suficientes para el factor de replicación (RF = #, N = #). Añade «force» para retirarlo igualmente.',
+  'The commands were corrected: in “read 1 -5” and “inject 1 -5”, -5 is now the value. For a range, write 1-5.':
+    'Se corrigieron los comandos: en «read 1 -5» e «inject 1 -5», ahora -5 es el valor. Para un rango, escribe 1-5.',
   'The Riak model was corrected: quorums now count vnodes, and a read that times out still repairs.':
     'Se corrigió el modelo de Riak: los cuórums ahora cuentan vnodes, y una lectura que agota su plazo también repara.',
   'The Riak model was corrected: a forwarded write now looks for a coordinator that responds.':

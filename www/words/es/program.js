@@ -33,12 +33,30 @@ export const program = {
   open: 'Abrir',
   again: 'Empezar de nuevo',
   classroom: 'Revisar una clase',
+  links: 'Un nombre y un enlace por línea, o la exportación de un formulario. Cada programa se evalúa aquí de nuevo.',
   check: 'Revisar',
   notGraded: 'Sin evaluar',
   unfinished: 'Incompleto',
   interrupted: (/** @type {number} */ graded, /** @type {number} */ all) =>
     `La evaluación se interrumpió y está incompleta: ${graded} de ${all}. Pulsa Revisar para empezar de nuevo.`,
-  noLink: 'En esta línea no hay ningún enlace.',
+  noLink: 'No hay ningún enlace en esta línea, o en su columna de enlaces.',
+  noStudents: 'Ninguna línea tiene un nombre o un enlace.',
+  noProgram: 'Este enlace no contiene un programa. Pide el de «Enlace», bajo el editor.',
+  severalLinks: (/** @type {number} */ links) =>
+    `Esta línea tiene ${links} enlaces. Deja el que cuenta, o pon cada uno en una línea con el nombre de su estudiante.`,
+  otherChallenge: (/** @type {string} */ label) => `Este enlace es de otro reto: «${label}»`,
+  line: (/** @type {number} */ line) => `Línea ${line}`,
+  nameAtLine: (/** @type {string} */ name, /** @type {number} */ line) => `${name} (línea ${line})`,
+  graded: (/** @type {number} */ graded, /** @type {number} */ all) => `Evaluados: ${graded} de ${all}.`,
+  unread: (/** @type {number} */ lines) =>
+    `${lines} ${lines === 1 ? 'línea no se pudo' : 'líneas no se pudieron'} evaluar: 0 puntos.`,
+  header: (/** @type {number} */ line) => `La línea ${line} es la cabecera.`,
+  challengeChanged: 'El reto ha cambiado. Pulsa Revisar para ver los nuevos puntos.',
+  openExport: 'Abrir un archivo CSV',
+  saveGrades: 'Guardar las notas (CSV)',
+  sharesProgram:
+    'El programa del editor, que ha cambiado desde la ejecución en pantalla. El enlace ejecuta sus pruebas.',
+  explanation: 'Explicación',
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} de ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
     `${label}: ${score}. ${says}`,
@@ -55,6 +73,7 @@ export const program = {
     `${date} · ${lines} ${lines === 1 ? 'línea' : 'líneas'}`,
   points: (/** @type {number} */ points) => `${points} ${points === 1 ? 'punto' : 'puntos'}`,
   total: (/** @type {number} */ score, /** @type {number} */ max) => `Puntos: ${score} de ${max}`,
+  totalSoFar: (/** @type {number} */ score, /** @type {number} */ max) => `Puntos hasta ahora: ${score} de ${max}`,
   needsFile: (/** @type {string} */ name) =>
     `Este enlace es del reto «${name}». Abre su archivo o arrástralo a la página.`,
 };

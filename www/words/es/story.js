@@ -108,6 +108,7 @@ export const storyLines = {
     },
     heal: (a) => (a.isPartial ? 'Algunos enlaces restablecidos' : 'Red reconectada'),
     join: (a) => (a.isNew ? done('añadido')(a) : `Entrada pedida ${place(a)}`),
+    joined: (a) => `${upper(withArticle(a.nodes))} se ${by(a.nodes.size, 'unió', 'unieron')}`,
     leave: (a) => `Salida pedida ${place(a)}`,
     rolling: (a) => `Reinicio escalonado iniciado${a.isEmpty ? ' con discos vacíos' : ''}`,
     failover: (a) => `Failover pedido ${place(a)}`,

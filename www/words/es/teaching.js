@@ -21,7 +21,7 @@ export default {
     editor: 'Editar la lección',
     stored: 'Los cambios se guardan en este navegador, en Lecciones.',
     mayExpire: 'Safari puede borrar lo guardado tras una semana. Usa Guardar como Markdown para tener una copia.',
-    unsaved: 'El navegador no ha podido guardar los cambios. Guarda un archivo o un enlace.',
+    unsaved: 'El navegador no ha podido guardar los cambios. Guarda un archivo antes de salir.',
     name: 'Título',
     step: (/** @type {number} */ step) => `Paso ${step}`,
     play: 'Iniciar la lección',
@@ -31,6 +31,8 @@ export default {
     editSource: 'Editar el Markdown',
     delete: 'Eliminar',
     confirmDelete: (/** @type {string} */ name) => `¿Eliminar «${name}»?`,
+    confirmReplace: (/** @type {string} */ name) =>
+      `¿Sustituir tu lección «${name}» por este archivo? Cancelar conserva ambas.`,
     syntax: (/** @type {string} */ limit) =>
       `## Paso · > Nota · - [ ] Respuesta incorrecta · - [x] Respuesta correcta · Hasta ${limit}`,
     exactTimes:

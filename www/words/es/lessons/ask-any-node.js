@@ -7,7 +7,7 @@ export default {
     'pregunta al nodo 8.',
   steps: {
     meet: [
-      'El nodo 3 publica la dirección de una tienda: {oak}.',
+      'El nodo 3 publica la dirección de una tienda: {oak}. Estos nodos nunca paran.',
       'Cada nodo guarda la dirección de una tienda y puede responder. Nuestro cliente pregunta al 8.',
     ],
     guess: 'La tienda se muda a {elm}; solo lo sabe el nodo 3. Cada ronda, todos llaman a uno al azar.',
