@@ -8,6 +8,7 @@ use crate::settings::Setup;
 use crate::topology::{Shape, node_names};
 
 /// What to tell the user about a run that was written for a model that no longer exists.
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub const MODEL_CHANGED: &str = "This run was written for an older model of TCP and of its protocol, so its results may \
     differ now. Loss and partitions delay TCP messages; to block only UDP, use “block-udp all”.";
 
@@ -29,6 +30,7 @@ const IGNORED_TOPOLOGY: [&str; 5] = ["central", "redis", "dynamo", "cassandra", 
 const INJECT_WITHOUT_VALUE: [&str; 3] = ["push-sum", "heartbeat", "heartbeats"];
 
 /// What to tell the user about a run that was saved with the program of an earlier run.
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub const PROGRAM_DROPPED: &str =
     "This run was saved with a program that its protocol does not run. The program was left out.";
 

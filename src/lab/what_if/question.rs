@@ -359,6 +359,7 @@ fn typical(latency: Latency) -> Duration {
 
 impl Model {
     /// Returns the scope that What if would give these measures in this scenario.
+    #[cfg(any(feature = "cli", target_arch = "wasm32"))]
     pub(crate) fn scope(&self, measures: Vec<Measure>) -> Scope {
         scope(measures, [self, self])
     }
