@@ -95,6 +95,16 @@ test('closing overtakes a change that is on its way, and the next action finds t
   assert.deepEqual(app.run.history.commands, [...before.commands, '3s kill 4']);
 });
 
+test('an answer that is chosen while the previous one’s run is opening takes the stage', async () => {
+  await lecture(SWIM, ['kill 3']);
+  await change('loss', '30%');
+  await reveal();
+  const typical = app.navigation.openExperiment(scenario('protocol swim; nodes 7'));
+  const own = app.navigation.openExperiment(scenario('protocol swim; nodes 8'));
+  await typical;
+  assert.deepEqual([await own, app.run.shown.nodes], [true, 8]);
+});
+
 test('the run takes commands until a setting changes, and a trial takes none', async () => {
   await lecture(SWIM, []);
   await press('whatIf');
