@@ -228,7 +228,7 @@ test('a card removes the chosen item from a cart', async ({ page }) => {
     await expect(page.locator('.handle', { hasText: item })).toHaveCount(holders);
   }
   await expect(page.locator('.handle', { hasText: 'soup' })).toHaveCount(3);
-  await expect(page.locator('.stage-events')).toContainText('Removed coffee at 2');
+  await expect(page.locator('.stage-events')).toContainText('Removed coffee at node 2');
 });
 
 test('a restricted link and a recording offer only what they allow', async ({ page }) => {

@@ -177,7 +177,7 @@ test('at the end of a spread, the story does not repeat the count until the next
     });
   await expect(page.locator('.round-bars b').last()).toHaveText('1,000');
   await expect(page.locator('.stage-events .story')).toHaveCount(0);
-  await expect(page.locator('.stage-events .unseen p')).toHaveText(/^Injected pizza at node 1: all 1,000 in /);
+  await expect(page.locator('.stage-events .unseen p')).toHaveText(/^Injected pizza at node 1: all 1,000 have pizza in /);
   await expect(page.locator('.stage-events .note')).toHaveText(/^[\d,]+ messages until all knew$/);
   await press(page, 'Inject');
   await expect.poll(shownText).toMatch(/all 1,000 in [\d.]+\ss/);

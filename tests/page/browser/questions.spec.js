@@ -29,7 +29,7 @@ test('a kill is asked and answered once, and the earlier question comes back by 
   expect(announced).toEqual([...new Set(announced)]);
   await page.keyboard.press('Backspace');
   await expect(caption(page)).toContainText('All six say pizza.');
-  await page.getByRole('button', { name: /^Killed 3/ }).click();
+  await page.getByRole('button', { name: /^Killed node 3/ }).click();
   await expect(caption(page)).toHaveText(answer);
 });
 

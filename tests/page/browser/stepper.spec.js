@@ -203,7 +203,7 @@ test('an interrupted class grading says that it is incomplete', async ({ page })
   await expect(page).toHaveURL(/#write=1\./);
   await press(page, program.classroom);
   const dialog = page.locator('#classroom');
-  await dialog.getByRole('textbox').fill(`no link\nFirst ${page.url()}\nSecond ${page.url()}`);
+  await dialog.getByRole('textbox', { name: program.links }).fill(`no link\nFirst ${page.url()}\nSecond ${page.url()}`);
   await dialog.evaluate((element) => {
     const observer = new MutationObserver(() => {
       if (!element.querySelector('li')) return;

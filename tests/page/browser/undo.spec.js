@@ -248,7 +248,7 @@ test('Slower and Faster state the speed and its limit, and Esc closes More', asy
 test('undoing an action at an earlier bar brings back the later bars', async ({ page }) => {
   await speedUpClock(page);
   await openRun(page, 'nodes 50\nset clock rounds\nset stop never\nat 0s inject 1');
-  await expect(status(page)).toContainText('50 of 50');
+  await expect(status(page)).toContainText('50 of 50 know');
   const bar = (round) => page.getByRole('button', { name: new RegExp(`^Round ${round}:`) });
   await bar(2).click();
   await expect(bar(5)).toBeVisible();

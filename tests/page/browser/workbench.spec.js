@@ -113,7 +113,7 @@ test('every sheet unfolds, nothing keeps anybody out, and it is remembered that 
   }
   await expectAccessible(page);
   await page.reload();
-  await expect(page.getByRole('tab', { name: 'Cluster', selected: true })).toBeVisible();
+  await expect(page.getByRole('tab', { name: words.workbench.beliefs, selected: true })).toBeVisible();
 });
 
 test('Speed is the one control: the keys change its field, and the caption agrees with it', async ({ page }) => {
