@@ -29,7 +29,10 @@ export function typedValues(text, accepted, locale) {
   if (!NUMERIC_KINDS.includes(accepted.kind)) return valuesIn(text);
   const hasDecimalComma = usesDecimalComma(locale);
   const parts = text.split(CERTAIN_SEPARATOR).map((part) => part.trim());
-  const read = (/** @type {string} */ part) => typedValue(part, accepted.kind, locale) ?? part;
+  // A single field takes “2,5%” as a decimal in any language. In an English list, that may be two values.
+  const keepsCommas = accepted.kind === 'share' && !hasDecimalComma;
+  const read = (/** @type {string} */ part) =>
+    keepsCommas && part.includes(',') ? part : (typedValue(part, accepted.kind, locale) ?? part);
   const joined = parts.map(read);
   // A space between digits may separate thousands or values. Commas are weighed below.
   const isAmbiguous = (/** @type {string} */ part) =>
