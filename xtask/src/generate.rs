@@ -46,6 +46,8 @@ mod tests {
         let mut found: Vec<_> = ["src", "tests"].iter().flat_map(|folder| rewriters(&root, folder)).collect();
         for path in &mut found {
             if let Some((_, module)) = path.strip_suffix(".rs").and_then(|path| path.split_once('/')) {
+                // `lib.rs` declares the test of the bindings' types at the crate's root.
+                let module = module.trim_start_matches("bindings/");
                 *path = module.trim_start_matches("engine/").trim_end_matches("/mod").replace('/', "::");
             }
         }
