@@ -130,7 +130,7 @@ export function legendOf({ coloring, frame, clock, drawn, arrows = [], layout, p
   };
   const omitted = layout?.isPlaced ? layout.x.filter(Number.isNaN).length : 0;
   const note = omitted > 0 ? [{ label: view?.labels.omitted ?? words.marks.omitted(omitted), shapes: [] }] : [];
-  // News of a suspicion or a verdict has the color of that belief.
+  // If every news arrow has another color, such as a suspicion's, the legend's arrow takes that color.
   const newsColors = arrows.filter(({ variant }) => variant === 'news').map(({ color }) => color ?? ARROWS.news.color);
   const shapes = newsColors.includes(ARROWS.news.color)
     ? MARKS

@@ -11,7 +11,7 @@ export class Furthest {
   /** @type {unknown} */
   #acts;
   /**
-   * The lists of the latest branches, by their run and commands. Undo returns to one of them.
+   * The lists of recent branches, keyed by run and commands, so that Undo can restore a branch's lists.
    * @type {Map<string, Map<string, { at: number, entries: Entry[] }>>}
    */
   #branches = new Map();
@@ -40,7 +40,7 @@ export class Furthest {
   }
 
   /**
-   * Takes up the lists of the run's branch, unless they reach further than the run has been seen.
+   * Switches to the current branch's lists, and drops any recorded after the furthest time that the run has reached.
    * @param {Branch} run
    */
   #enter({ acts, generation, shown }) {

@@ -1,6 +1,6 @@
 /**
- * Hurries to a result that an earlier line of the story is waiting for, or to the expiry of tombstones, once the stage
- * has nothing more to show.
+ * Speeds up playback while the stage is idle, until a pending line of the story has its result or the tombstones
+ * expire.
  */
 
 /** @import { Move } from '../../session/playback.js' */
@@ -9,7 +9,7 @@
 const DOUBLING_MS = 400;
 /** Simulated time per wall time. */
 const MAX_RATE = 20;
-/** A later expiry is out of reach even at that rate. */
+/** Playback does not speed up for a later expiry, which would take too long even at `MAX_RATE`. */
 const MAX_EXPIRY_WAIT_US = 600e6;
 
 /**

@@ -10,7 +10,7 @@ import { outline } from '../../stage/layout/ellipse.js';
 const WIDE = { gaps: 3, extra: 0.45, minRadius: 2.6 };
 /** The weight of vertical distances. Tags hang below their nodes, and need some of that height. */
 const TAGGED_STRETCH = 0.75;
-/** Only in its corners does the stage have room outside the ring, and the one beside the key stays free. */
+/** The stage's corners, as x and y signs, where nodes without tokens wait. The top left is kept for the key. */
 const CORNERS = [
   [-1, 1],
   [1, 1],
@@ -37,8 +37,8 @@ function placesOn({ count, radius, letters }, track) {
 }
 
 /**
- * Moves the nodes along their ellipse, into the order of `members`. Every other node waits near a corner on its own
- * side of a partition, and the ring leaves the nearest place empty to make room for it.
+ * Places `members` clockwise on the layout's ellipse. Each remaining node goes near a corner, if possible on its side
+ * of a partition, and the position on the ellipse nearest that corner stays empty.
  * @param {Layout} layout
  * @param {number[] | undefined} members
  * @param {ArrayLike<number>} [sides] Each node's side of a partition.

@@ -86,7 +86,7 @@ export class Inquiry {
     const query = { node, about: about ?? claims[0].about, at: run.frame.now };
     const claim = claims.find((one) => JSON.stringify(one.about) === JSON.stringify(query.about));
     this.#open = { query, claims, claim, progress: 0, acts: run.acts };
-    // An earlier message would keep the headline from the question.
+    // Clear any earlier message, which the caption would show instead of the question.
     this.#app.say('');
     this.update();
     if (!this.#bar.contains(document.activeElement)) this.#bar.querySelector('button')?.focus();

@@ -3,7 +3,7 @@ import { words } from '../../words/words.js';
 
 /**
  * A removal is not named after its value, or its arrow would seem to deliver that value. A counter's message carries
- * counts, which “+1” would pass off as an operation.
+ * each writer's total, so the label “+1” would wrongly suggest an increment.
  * @template {string | null | undefined} Name
  * @param {Pick<import('./index.js').Sight, 'run'>} scene
  * @param {Name} name
