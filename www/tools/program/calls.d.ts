@@ -1,7 +1,6 @@
 /** One handler call of a Python program, as `src/grade/stepper.rs` traces it. Times are microseconds. */
 import type * as Rust from '../../engine/generated.js';
 
-export type CallFocus = Rust.Focus;
 export type CallQuery = Pick<Rust.CallQuery, 'node' | 'at'> & Partial<Rust.CallQuery>;
 
 /** A variable's name, and its value as Python text. */
