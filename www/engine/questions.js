@@ -35,6 +35,12 @@ export const hadNoEffect = ({ outcome }) => outcome === 'unnoticed' || outcome =
 export const omitsNodes = ({ total, answers, sees }) =>
   total < answers.length || sees.some(([, all]) => all < answers.length);
 
+/**
+ * Returns the key that a store's questions are about, with its replicas and their copies.
+ * @param {Pick<import('./types.js').Frame, 'questions'>} frame
+ */
+export const storeIn = ({ questions }) => questions?.questions.find(({ store }) => store)?.store;
+
 /** How long the result of a lookup stands before a question that it has interrupted returns, in microseconds. */
 export const LOOKUP_RESULT_US = 300_000;
 

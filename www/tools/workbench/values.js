@@ -1,6 +1,7 @@
 /** Values of settings as people write them, and as the engine does: “10–100 ms” is `10ms..100ms`. */
 import { amountOf } from '../../engine/amount.js';
-import { decimal } from '../../words/words.js';
+import { usesDecimalComma } from '../../ui/typed-value.js';
+import { words } from '../../words/words.js';
 
 const RANGE = /^([\d.]+)(\D+)\.\.([\d.]+)(\D+)$/;
 const AMOUNT = /^([\d.]+)([a-zµ]+)$/;
@@ -18,7 +19,10 @@ export function readable(value, kind) {
  * @param {string} value
  * @param {string} [kind] That of the setting.
  */
-export const localized = (value, kind) => (kind === 'choice' || value.includes('(') ? value : value.replace(/(?<=\d)\.(?=\d)/g, decimal(0.5, 1)[1]));
+export function localized(value, kind) {
+  const keepsPoints = kind === 'choice' || value.includes('(') || !usesDecimalComma(words.locale);
+  return keepsPoints ? value : value.replace(/(?<=\d)\.(?=\d)/g, ',');
+}
 
 /**
  * Like `amountOf`, but also reads a latency: the middle of a range, or the first figure of a distribution.
