@@ -1,4 +1,4 @@
-/** The page's own updates in each language, and how a caption quotes any other. */
+/** The page's own updates in each language, how a caption quotes any other, and how a sentence begins. */
 
 /** What the opening injects, in order. */
 export const NEWS = {
@@ -60,3 +60,6 @@ export function quoteIn(language) {
   const [open, close] = MARKS[language];
   return (value) => (value && !OWN.has(value) ? `${open}${value}${close}` : (value ?? ''));
 }
+
+/** @param {string} text */
+export const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,6 +1,7 @@
 /** All settings with their help, in groups that fold. A group says how many of its values are changed. */
 import { isLocked } from '../../session/allowed.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
+import { capitalized } from '../../words/values.js';
 import { words } from '../../words/words.js';
 import { fieldOf } from './fields.js';
 
@@ -48,7 +49,7 @@ export class SettingGroups {
       else this.#open.delete(name);
     };
     return html`<details class="setting-group" ?open=${this.#open.has(name)} @toggle=${onToggle}>
-      <summary>${name.charAt(0).toUpperCase() + name.slice(1)}
+      <summary>${capitalized(name)}
         ${changed > 0 ? html`<span class="changed">${words.settings.changed(changed)}</span>` : nothing}</summary>
       ${fields.map(row)}</details>`;
   }

@@ -1,7 +1,7 @@
 /** Tells a change of size as ratios, because growth with the size is neither a gain nor a cost. */
 import { words } from '../../../words/words.js';
 import { hasChanged } from './findings.js';
-import { figure, isUnclear, restsOn } from './wording.js';
+import { decisiveValues, figure, isUnclear, restsOn } from './wording.js';
 
 /** @import { Compared, Finding } from './wording.js' */
 
@@ -26,8 +26,7 @@ export function scalingMeasures(name, findings) {
  */
 function ratioOf({ comparison }) {
   if (restsOn(comparison, 'finished')) return NaN;
-  const medians = [comparison.before.value ?? NaN, comparison.after.value ?? NaN];
-  const [before, after] = restsOn(comparison, 'mean') ? comparison.means : medians;
+  const [before, after] = decisiveValues(comparison);
   return after / before;
 }
 
