@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
 import { anyField } from '../../../www/tools/workbench/what-if/controls.js';
+import { experimentRequests } from '../../../www/tools/workbench/what-if/experiment-requests.js';
 import { sweepOf } from '../../../www/tools/workbench/what-if/sweep.js';
 import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';
 import { appOf, ask, client, glue, measured, opened, prepare } from '../what-if/ask.js';
@@ -83,4 +84,15 @@ async function expectSameInLab(answer, name, values) {
 test('a change that both runs would ignore is refused, as on the command line', async () => {
   const { problem } = await prepare(opened('heartbeats', { detector: 'normal' }), 'timeout', '5s');
   assert.equal(problem, 'Every run would ignore “timeout”. To make it count, set detector to timeout.');
+});
+
+test('a crash of the engine is not taken for the reason why a setting is ignored', () => {
+  const crashing = {
+    check_varied() {
+      throw new WebAssembly.RuntimeError('unreachable');
+    },
+  };
+  assert.throws(() => experimentRequests(() => crashing).whyIgnored('k', []), WebAssembly.RuntimeError);
+  const setup = glue.parse_scenario('gossip 8; protocol rumor; nodes 6; set stop never');
+  assert.match(experimentRequests(() => glue).whyIgnored('k', [setup]), /stop/);
 });
