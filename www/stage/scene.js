@@ -48,7 +48,7 @@
  * @property {Set<import('./legend.js').MarkName>} drawn  The marks that the legend must explain.
  */
 
-/** `sign`: what one below the discs goes by beside them; all is painted anew when it differs. @typedef {((context: CanvasRenderingContext2D, scene: Scene) => void) & { sign?: (scene: Scene) => string }} Mark */
+/** `sign`: what one below the discs goes by beside them; all is painted anew when it differs. `reserve` keeps panels and text off it. @typedef {((context: CanvasRenderingContext2D, scene: Scene) => void) & { sign?: (scene: Scene) => string, reserve?: (scene: Scene) => void }} Mark */
 
 /** How long ago on the wall something happened, at the usual pace: a story that hurries must not bring back what is over. @param {Pick<Scene, 'clock' | 'run'>} scene @param {number} at  Simulated microseconds. @returns {number} milliseconds */
 export const since = ({ clock, run }, at) => (clock - at) / (1000 * run.speed);

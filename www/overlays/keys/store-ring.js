@@ -16,8 +16,10 @@ const CORNERS = [
   [1, 1],
   [1, -1],
 ];
-/** A node waits at the edge beyond its empty place. Among few nodes, there is room to move it toward the corner. */
-const CORNER_PULL = { share: 0.4, maxNodes: 7 };
+/** How many spots are tried along each edge of a corner, and how many radii nearer than a node the ring may be. */
+const WAITING = { spots: 12, ringAllowance: 1.3 };
+
+/** @typedef {{ x: number, y: number }} Point */
 
 /**
  * Returns one place on the ellipse for each node, relative to its middle. The top lies between the first and the
@@ -37,6 +39,28 @@ function placesOn({ count, radius, letters }, track) {
 }
 
 /**
+ * Returns the spot near a corner that is farthest from the ring and its nodes. It may use spare room beside the ring.
+ * @param {Layout} layout
+ * @param {NonNullable<Layout['track']>} track
+ * @param {number[]} corner
+ * @param {Point[]} taken
+ */
+function waitingSpot({ radius, middle }, { rx, ry }, [right, down], taken) {
+  const edge = Math.max(rx, Math.min(rx + 2 * radius, middle.x - 2 * radius));
+  const shares = Array.from({ length: WAITING.spots }, (_, i) => (i + 1) / WAITING.spots);
+  const spots = shares.flatMap((share) => [
+    { x: right * edge * share, y: down * ry },
+    { x: right * edge, y: down * ry * share },
+  ]);
+  const roomAt = (/** @type {Point} */ { x, y }) =>
+    Math.min(
+      WAITING.ringAllowance * radius + Math.hypot(x, y) * (1 - 1 / Math.hypot(x / rx, y / ry)),
+      ...taken.map((other) => Math.hypot(other.x - x, TAGGED_STRETCH * (other.y - y))),
+    );
+  return spots.reduce((best, spot) => (roomAt(spot) > roomAt(best) ? spot : best));
+}
+
+/**
  * Places `members` clockwise on the layout's ellipse. Each remaining node goes near a corner, if possible on its side
  * of a partition, and the position on the ellipse nearest that corner stays empty.
  * @param {Layout} layout
@@ -47,33 +71,27 @@ function placesOn({ count, radius, letters }, track) {
 export function placeOnStoreRing(layout, members, sides = []) {
   const { track, middle, count } = layout;
   if (!members || !track || !layout.isEllipse || count - members.length > CORNERS.length) return layout;
+  const corners = [...CORNERS];
+  // The first member stands left of the top, and the second right of it.
+  const sideAt = (/** @type {number[]} */ [right]) => sides[members[right > 0 ? 1 : 0] - 1];
+  const waiting = Array.from({ length: count }, (_, i) => i + 1)
+    .filter((node) => !members.includes(node))
+    .map((node) => {
+      const onOwnSide = corners.findIndex((corner) => sideAt(corner) === sides[node - 1]);
+      return { node, corner: corners.splice(Math.max(0, onOwnSide), 1)[0] };
+    });
   const places = placesOn(layout, track);
-  const pull = count <= CORNER_PULL.maxNodes ? CORNER_PULL.share : 0;
-  const corners = CORNERS.map(([right, down]) => {
-    const distanceTo = (/** @type {typeof places[0]} */ { x, y }) =>
-      Math.hypot(x / track.rx - right, y / track.ry - down);
-    const nearest = places.reduce((best, place) => (distanceTo(place) < distanceTo(best) ? place : best));
-    const toEdge = Math.min(track.rx / Math.abs(nearest.x), track.ry / Math.abs(nearest.y));
-    const x = pull * right * track.rx + (1 - pull) * toEdge * nearest.x;
-    const y = pull * down * track.ry + (1 - pull) * toEdge * nearest.y;
-    // The first member stands left of the top, and the second right of it.
-    return { x, y, nearest, side: sides[members[right > 0 ? 1 : 0] - 1] };
-  });
+  for (const { corner } of waiting) {
+    const distances = places.map(({ x, y }) => Math.hypot(x - corner[0] * track.rx, y - corner[1] * track.ry));
+    places.splice(distances.indexOf(Math.min(...distances)), 1);
+  }
   const [x, y] = [layout.x.slice(), layout.y.slice()];
-  /** @type {(node: number, place: { x: number, y: number }) => void} */
+  /** @type {(node: number, place: Point) => void} */
   const put = (node, place) => {
     x[node - 1] = middle.x + place.x;
     y[node - 1] = middle.y + place.y;
   };
-  const free = new Set(places);
-  for (let node = 1; node <= count; node += 1) {
-    if (members.includes(node)) continue;
-    const onOwnSide = corners.findIndex(({ side }) => side === sides[node - 1]);
-    const [corner] = corners.splice(Math.max(0, onOwnSide), 1);
-    free.delete(corner.nearest);
-    put(node, corner);
-  }
-  const onRing = [...free];
-  for (const [index, node] of members.entries()) put(node, onRing[index]);
+  for (const [index, node] of members.entries()) put(node, places[index]);
+  for (const { node, corner } of waiting) put(node, waitingSpot(layout, track, corner, places));
   return { ...layout, x, y, members };
 }
