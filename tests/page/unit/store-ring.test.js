@@ -2,6 +2,7 @@
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { distanceTo } from '../../../www/stage/layout/boxes.js';
 import { sidesOf } from '../../../www/stage/layout/sides.js';
 import { app, frame, open, press } from '../app/app.js';
 import { GLIDE_MS } from '../lessons/student.js';
@@ -27,21 +28,21 @@ async function layoutAfter(...action) {
 /** Returns a scenario's scene, and functions that locate a node on its ring. */
 function drawn(scenario, seconds, size = SIZES[0]) {
   const { engine } = play(scenario, seconds);
-  const { scene } = stageOf(engine, size, { asks: true, countsAside: size.width > size.height })();
+  const { scene, texts } = stageOf(engine, size, { asks: true, countsAside: size.width > size.height })();
   const { x, y, middle, track } = scene.layout;
   /** 1 for a node on the ring, and more for one outside it. */
   const distanceOf = (node) => Math.hypot((x[node - 1] - middle.x) / track.rx, (y[node - 1] - middle.y) / track.ry);
   const angleOf = (node) => Math.atan2((y[node - 1] - middle.y) / track.ry, (x[node - 1] - middle.x) / track.rx);
-  return { engine, scene, distanceOf, angleOf };
+  return { engine, scene, texts: texts.map(({ text }) => text), distanceOf, angleOf };
 }
+
+const groundWith = (methods) =>
+  new Proxy({ ...methods, measureText: () => ({ width: 10 }) }, { get: (target, name) => target[name] ?? (() => {}) });
 
 /** Returns the angle at which the widest arc on the ground ends, or undefined if only the thin ring is drawn. */
 function bandEnd(engine) {
   const ends = [];
-  const ground = new Proxy(
-    { ellipse: (...numbers) => ends.push(numbers.at(-1)), measureText: () => ({ width: 10 }) },
-    { get: (target, name) => target[name] ?? (() => {}) },
-  );
+  const ground = groundWith({ ellipse: (...numbers) => ends.push(numbers.at(-1)) });
   stageOf(engine, SIZES[0], { asks: true, countsAside: true }, { ground })();
   assert.ok(ends.length > 0, 'the ring is drawn');
   return ends[1];
@@ -66,16 +67,43 @@ test('a key that meets the nodes in another order moves none, and has no band', 
   assert.equal(bandEnd(other.engine), undefined);
 });
 
-test('a new node waits outside the ring, and touches no other node', () => {
+test('a new node waits outside the ring, and touches neither the ring nor another node', () => {
   for (const size of SIZES) {
     for (let nodes = 5; nodes < 12; nodes += 1) {
       const { scene, distanceOf } = drawn(`protocol cassandra; nodes ${nodes}; at 1s add-node`, 2, size);
-      const { x, y, radius, members } = scene.layout;
+      const { x, y, radius, members, middle } = scene.layout;
       const where = `${nodes} nodes, ${size.width} wide`;
-      assert.ok(distanceOf(nodes + 1) > 1.1 && members.every((node) => distanceOf(node) < 1.01), where);
+      const offRing = Math.hypot(x[nodes] - middle.x, y[nodes] - middle.y) * (1 - 1 / distanceOf(nodes + 1));
+      assert.ok(offRing > radius && members.every((node) => distanceOf(node) < 1.01), where);
       const nearest = Math.min(...members.map((node) => Math.hypot(x[node - 1] - x[nodes], y[node - 1] - y[nodes])));
       assert.ok(nearest > 2.2 * radius, `${where}: ${nearest / radius} radii`);
     }
+  }
+});
+
+test('the count calls the halves of a ring left and right, and names other sides by their nodes', () => {
+  const ring = play('protocol dynamo; nodes 12', 0).engine.questions().ring.nodes;
+  const [right, left] = [ring.slice(1, 7), [ring[0], ...ring.slice(7)]];
+  const headings = (sides) =>
+    drawn(`protocol dynamo; nodes 12; at 1s partition ${sides}`, 2).texts.filter((text) => /^Nodes |side$/.test(text));
+  assert.deepEqual(headings(`${right} | ${left}`), ['Left side', 'Right side']);
+  assert.deepEqual(headings('1-6 | 7-12').sort(), ['Nodes 1–6', 'Nodes 7–12']);
+});
+
+test('the tally of acknowledgments leaves the key’s dot free', () => {
+  for (const [nodes, coordinator, size] of [
+    [5, 1, SIZES[0]],
+    [6, 3, SIZES[2]],
+    [12, 12, SIZES[2]],
+  ]) {
+    const { engine } = play(`protocol cassandra; nodes ${nodes}; at 1s put ${coordinator}`, 1.12);
+    // The stage would give up on a narrative that takes too long.
+    engine.narrative(engine.questions().questions[0].id);
+    const arcs = [];
+    const ground = groundWith({ arc: (x, y, radius) => arcs.push({ x, y, radius }) });
+    const { scene } = stageOf(engine, size, { asks: true, countsAside: size.width > size.height }, { ground })();
+    const [[dot], [tally]] = [arcs, scene.attached.panels];
+    assert.ok(distanceTo(tally.placed.box, dot.x, dot.y) >= dot.radius, `${nodes} nodes`);
   }
 });
 
