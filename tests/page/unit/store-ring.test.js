@@ -145,6 +145,18 @@ test('before any write, Kill takes a replica', async () => {
   }
 });
 
+test('Write never picks the node after the replicas, where a hint would be ambiguous', async (t) => {
+  const writers = [];
+  for (let fifth = 0; fifth < 5; fifth += 1) {
+    await start('cassandra', 5);
+    const random = t.mock.method(Math, 'random', () => (fifth + 0.5) / 5);
+    const { members } = await layoutAfter('put');
+    random.mock.restore();
+    writers.push(members.indexOf(Number(app.run.acts[0].text.split(' ')[1])));
+  }
+  assert.deepEqual([...new Set(writers)].sort(), [0, 1, 2, 4]);
+});
+
 test('Partition splits the replicas of another key too', async () => {
   await start('dynamo');
   await app.command('put 1 cart party', '');

@@ -94,7 +94,10 @@ function someone(app, name) {
   const all = available(app);
   if (name === 'put' && readers.length === 1 && all.includes(readers[0])) return readers;
   const group = protocol.groups.findIndex((one) => one.name === TAKEN_BY[name]);
-  const fit = all.filter((node) => shown.group[node - 1] === group);
+  // A hint at the next node on the ring would not show whether it went to the coordinator or to a fallback.
+  const { nodes: ring = [], walk = [] } = shown.questions?.ring ?? {};
+  const next = ring[(ring.indexOf(walk[0]) + walk.length) % ring.length];
+  const fit = all.filter((node) => (name === 'put' ? node !== next : shown.group[node - 1] === group));
   const some = fit.length > 0 ? fit : all;
   return [some[Math.floor(Math.random() * some.length)]];
 }
