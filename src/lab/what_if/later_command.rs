@@ -8,6 +8,7 @@ use serde::Serialize;
 /// The first command that falls within a measured time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct LaterCommand {
     /// The command's time, in microseconds.
     pub at: u64,
