@@ -71,7 +71,7 @@ pub(super) enum Planner {
     File(Schedule),
 }
 
-/// A program's result in one test. Serializes to a superset of [`Verdict`](super::Verdict).
+/// A program's result in one test.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]

@@ -24,16 +24,15 @@ pub use crate::protocols::program::error_line;
 pub use assignment::{Assignment, MissingUpdate, Test, TestResult};
 pub use plan::{Check, Plan, RunView};
 pub use rules::{Description, TestDescription};
-pub use violation::{Violation, entry};
+pub use violation::Violation;
 
 use crate::knob::Problem;
-use crate::registry::Problems;
 use crate::text::nearest;
 use crate::time::Instant;
 use serde::Serialize;
 
 /// A built-in programming exercise and its tests.
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug)]
 pub struct Challenge {
     /// The name on the command line and in URLs.
     pub name: &'static str,
@@ -48,7 +47,7 @@ pub struct Challenge {
 }
 
 /// One test scenario of a built-in challenge.
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug)]
 #[doc(alias = "test scenario")]
 pub struct Row {
     /// The identifier in reports.
@@ -60,42 +59,7 @@ pub struct Row {
     /// The smallest cluster size for which the scenario is valid. A failure is shrunk no further than this.
     pub smallest: u32,
     /// Adds the scenario's commands and requirements to the plan of one run.
-    #[serde(skip)]
     pub plan: fn(&mut Plan),
-}
-
-/// A program's results in all tests of a challenge.
-#[derive(Clone, Debug, Serialize)]
-pub struct Report {
-    /// The challenge's name.
-    pub challenge: &'static str,
-    /// Whether every run of every test passed.
-    pub passed: bool,
-    /// The error message, if the program cannot run at all.
-    pub problem: Option<String>,
-    /// The result of each test.
-    pub rows: Vec<Verdict>,
-}
-
-/// A program's result in one test of a built-in challenge.
-#[derive(Clone, Debug, Serialize)]
-#[doc(alias = "test result")]
-pub struct Verdict {
-    /// The test's name.
-    pub name: &'static str,
-    /// The test's label.
-    pub label: &'static str,
-    /// How many runs passed.
-    pub passed: u32,
-    /// How many runs were requested.
-    pub of: u32,
-    /// Whether each run passed.
-    pub runs: Vec<bool>,
-    /// The seed of the run in `failure`.
-    pub seed: Option<u32>,
-    /// The smallest failing run that was found.
-    #[serde(flatten)]
-    pub failure: Option<Failure>,
 }
 
 /// A failing run, shrunk to the smallest cluster that was found to fail in the same way.
@@ -124,34 +88,6 @@ pub fn find(name: &str) -> Result<&'static Challenge, Problem> {
         let names = names().collect::<Vec<_>>().join(", ");
         Problem::new("challenge", format!("There is no challenge “{name}”; there are {names}.{hint}"))
     })
-}
-
-impl Challenge {
-    /// Combines the test results into a report. If `rows` is an error, all `runs` runs of every test count as failed.
-    pub fn report(&self, rows: Result<Vec<Verdict>, Problems>, runs: u32) -> Report {
-        let none = |row: &Row| Verdict::new(row, vec![false; runs as usize]);
-        let (rows, problem) = match rows {
-            Ok(rows) => (rows, None),
-            Err(problems) => {
-                let says = problems.into_iter().map(|problem| problem.message).collect::<Vec<_>>().join(" ");
-                (self.rows.iter().map(none).collect(), Some(says))
-            }
-        };
-        Report { challenge: self.name, passed: rows.iter().all(|row| row.passed == row.of), problem, rows }
-    }
-}
-
-impl Verdict {
-    fn new(row: &Row, runs: Vec<bool>) -> Self {
-        let passed = runs.iter().filter(|passed| **passed).count() as u32;
-        Self { name: row.name, label: row.label, passed, of: runs.len() as u32, runs, seed: None, failure: None }
-    }
-}
-
-/// Grades the program `text` in one test of a built-in challenge, with `runs` runs.
-pub fn grade_row(row: &Row, text: &str, runs: u32) -> Result<Verdict, Problems> {
-    let TestResult { runs, seed, failure, .. } = Test::from(row).grade(text, runs, None)?;
-    Ok(Verdict { seed, failure, ..Verdict::new(row, runs) })
 }
 
 /// Returns the instant that is `seconds` after the start of a run.

@@ -118,11 +118,6 @@ pub(super) fn versioned(news: Update) -> String {
     format!("{} = {}", key(news.subject), news.version)
 }
 
-/// Formats an update as its key in `known`, such as `x3`, or as `x3 = 2` if its version is above 1.
-pub fn entry(news: Update) -> String {
-    if news.version > 1 { versioned(news) } else { key(news.subject) }
-}
-
 /// Formats a time for an explanation, such as `1.5 s`.
 pub(super) fn time(at: Instant) -> String {
     format!("{:.1} s", at.seconds())

@@ -12,7 +12,7 @@ mod rules;
 
 use gossip_workshop::engine::log::LogLine;
 use gossip_workshop::grade::{self, Assignment, TestResult, challenges};
-use gossip_workshop::protocol::{NodeId, Update};
+use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
@@ -153,8 +153,4 @@ fn the_default_seed_is_7_whatever_the_programs_text() {
     assert_eq!(seed(plain, Some(7)), seed(commented, Some(7)));
     assert_ne!(seed(plain, Some(7)), seed(plain, Some(8)));
     assert_eq!([seed(plain, None), seed(commented, None)], [seed(plain, Some(7)); 2]);
-
-    let report = challenge.report(grade::grade_row(&challenge.rows[2], plain, 5).map(|row| vec![row]), 5);
-    assert_eq!((report.passed, report.rows[0].seed), (false, Some(seed(plain, None))));
-    assert_eq!(grade::entry(Update { subject: NodeId::new(3), version: 2 }), "x3 = 2");
 }
