@@ -22,14 +22,14 @@ mod violation;
 
 pub use crate::protocols::program::error_line;
 pub use assignment::{Assignment, MissingUpdate, Test, TestResult};
-pub use plan::{Check, Plan, RunView};
+pub use plan::Plan;
 pub use rules::{Description, TestDescription};
-pub use violation::Violation;
 
 use crate::knob::Problem;
 use crate::text::nearest;
 use crate::time::Instant;
 use serde::Serialize;
+use violation::Violation;
 
 /// A built-in programming exercise and its tests.
 #[derive(Clone, Copy, Debug)]

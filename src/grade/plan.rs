@@ -1,16 +1,11 @@
 //! The plan of one test run: its commands, such as writes and faults, and its timed requirements.
 
 use super::property::Property;
-use super::{Violation, seconds};
+use super::seconds;
 use crate::dice::{Dice, Purpose};
-use crate::observe::recorder::Recorder;
-use crate::protocol::NodeId;
-use crate::registry::family::Family;
 use crate::settings::Setup;
-use crate::sim::Simulation;
 use crate::time::{Duration, Instant, parse_duration};
 use rand::seq::SliceRandom;
-use small_python::Data;
 
 /// A builder for one test run. Its RNG depends on the run's seed, so different nodes write and crash in each run.
 pub struct Plan {
@@ -58,19 +53,6 @@ pub(super) enum Timing {
     Always,
 }
 
-/// A condition that a run must meet at a given time.
-#[derive(Clone, Copy)]
-pub enum Check {
-    /// Every running node has every update that was written, and no others.
-    AllKnow,
-    /// No running node has an update that no client wrote.
-    NothingInvented,
-    /// The average node has sent at most this many bytes so far, including packet headers.
-    Bytes(u64),
-    /// A custom check, which returns the violation if there is one.
-    That(fn(&RunView) -> Option<Violation>),
-}
-
 impl Plan {
     pub(super) fn new(nodes: u32, seed: u32, program: &str) -> Self {
         let setup = Setup {
@@ -112,21 +94,20 @@ impl Plan {
         }
     }
 
-    /// Requires `check` to hold at `at` seconds. The run ends after its last requirement.
-    pub fn check(&mut self, at: f64, check: Check) {
-        self.check_within(at, at, check);
+    /// Requires `property` to hold at `at` seconds. The run ends after its last requirement.
+    pub(super) fn check(&mut self, at: f64, property: Property) {
+        self.check_within(at, at, property);
     }
 
-    /// Requires `check` to hold at some check between `from` and `to` seconds. It is checked once per second.
-    pub fn check_within(&mut self, from: f64, to: f64, check: Check) {
-        let property = Property::Check(check);
+    /// Requires `property` to hold at some check between `from` and `to` seconds. It is checked once per second.
+    pub(super) fn check_within(&mut self, from: f64, to: f64, property: Property) {
         self.requirements.push(Requirement::new(seconds(from), seconds(to), Timing::Eventually, property));
     }
 
     /// Requires convergence between `from` and `to` seconds after the last command so far. The run ends once it is met.
     pub(super) fn converge(&mut self, from: u64, to: u64) {
         let [from, to] = [from, to].map(|seconds| self.after_last_command(seconds));
-        self.requirements.push(Requirement::new(from, to, Timing::Eventually, Property::Check(Check::AllKnow)));
+        self.requirements.push(Requirement::new(from, to, Timing::Eventually, Property::AllKnow));
     }
 
     /// Requires a property this many seconds after the last command so far.
@@ -221,27 +202,4 @@ impl Plan {
 /// Formats nodes for a command.
 pub(super) fn selection(nodes: &[u32]) -> String {
     nodes.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
-}
-
-/// A read-only view of a run, for custom checks.
-pub struct RunView<'a> {
-    /// The simulation, stopped at the time of the check.
-    pub run: &'a Simulation<Family, Recorder>,
-}
-
-impl RunView<'_> {
-    /// Returns the IDs of all nodes.
-    pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
-        (1..=self.run.settings().nodes).map(NodeId::new)
-    }
-
-    /// Returns the IDs of the nodes that are up.
-    pub fn running(&self) -> impl Iterator<Item = NodeId> {
-        self.nodes().filter(|node| self.run.is_up(*node))
-    }
-
-    /// Returns the value of a global variable in the program on `node`.
-    pub fn read(&self, node: NodeId, variable: &str) -> Option<Data> {
-        self.run.protocol().read(self.run.node(node), variable)
-    }
 }

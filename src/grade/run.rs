@@ -1,7 +1,7 @@
 //! Runs one plan and checks its requirements.
 
 use super::plan::{Plan, Timing};
-use super::{RunView, Violation, explain};
+use super::{Violation, explain};
 use crate::observe::recorder::Recorder;
 use crate::protocol::NodeId;
 use crate::protocols::program::budget::BUDGETS;
@@ -15,6 +15,7 @@ use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::command::Timed;
 use crate::time::{Duration, Instant};
+use small_python::Data;
 use std::cell::Ref;
 
 /// The time between two checks of a requirement that spans a period.
@@ -126,8 +127,19 @@ impl Run {
         program
     }
 
-    pub fn look(&self) -> RunView<'_> {
-        RunView { run: &self.simulation }
+    /// Returns the IDs of all nodes.
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        (1..=self.simulation.settings().nodes).map(NodeId::new)
+    }
+
+    /// Returns the IDs of the nodes that are up.
+    pub fn running(&self) -> impl Iterator<Item = NodeId> {
+        self.nodes().filter(|node| self.simulation.is_up(*node))
+    }
+
+    /// Returns the value of a global variable in the program on `node`.
+    pub fn read(&self, node: NodeId, variable: &str) -> Option<Data> {
+        self.simulation.protocol().read(self.simulation.node(node), variable)
     }
 
     pub fn now(&self) -> Instant {

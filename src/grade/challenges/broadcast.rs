@@ -1,7 +1,7 @@
 //! The broadcast challenge, with the message and latency targets of Fly.io's "Gossip Glomers", challenge 3e.
 
 use crate::grade::property::Property;
-use crate::grade::{Challenge, Check, Row};
+use crate::grade::{Challenge, Row};
 use crate::time::Duration;
 
 /// A program must send fewer than this many messages per write.
@@ -37,7 +37,7 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.set("latency", "100ms");
                 plan.write(100, 2.0, 12.0);
-                plan.check(15.0, Check::AllKnow);
+                plan.check(15.0, Property::AllKnow);
                 plan.require(15.0, Property::MessagesPerWrite(MESSAGES));
             },
         },

@@ -1,7 +1,7 @@
 //! The quiescence challenge: nodes must stop sending once all have every update.
 
 use crate::grade::property::Property;
-use crate::grade::{Challenge, Check, Plan, Row};
+use crate::grade::{Challenge, Plan, Row};
 use crate::time::Duration;
 
 pub const CHALLENGE: Challenge = Challenge {
@@ -79,6 +79,6 @@ pub const CHALLENGE: Challenge = Challenge {
 /// Requires `silence` seconds without messages, from `deadline` seconds after the last write or fault. By then, every
 /// node must be up to date.
 fn settle(plan: &mut Plan, deadline: u64, silence: u64) {
-    plan.require_after(deadline, Property::Check(Check::AllKnow));
+    plan.require_after(deadline, Property::AllKnow);
     plan.require_after(deadline + silence, Property::SilentFor(Duration::from_secs(silence)));
 }

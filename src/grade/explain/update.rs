@@ -86,13 +86,13 @@ impl Missing<'_> {
 
     /// Returns when each node that has the update stored it, by node index.
     fn held_since(&self) -> Vec<Instant> {
-        let mut times = vec![Instant::NEVER; self.run.look().nodes().count()];
+        let mut times = vec![Instant::NEVER; self.run.nodes().count()];
         self.stores().filter(|it| self.has_it(it.node)).for_each(|change| times[change.node.index()] = change.at);
         times
     }
 
     fn extinction(&self) -> Option<String> {
-        (!self.run.look().nodes().any(|node| self.has_it(node))).then(|| "No running node has it any more.".into())
+        (!self.run.nodes().any(|node| self.has_it(node))).then(|| "No running node has it any more.".into())
     }
 
     fn condition(&self) -> Focus {
@@ -243,8 +243,7 @@ impl Missing<'_> {
     /// Returns a sentence about the crashed node that was sent the most messages after `since`, if any was sent one.
     fn dead_receiver(&self, since: Instant) -> Option<String> {
         let recent = self.monitor.sent_since(since);
-        let look = self.run.look();
-        let dead = look.nodes().filter(|node| !self.run.uptime(*node).is_up);
+        let dead = self.run.nodes().filter(|node| !self.run.uptime(*node).is_up);
         let (count, node) = dead.map(|node| (recent.iter().filter(|sent| sent.to == node).count(), node)).max()?;
         let (total, crashed) = (recent.len(), time(self.run.uptime(node).crashed?));
         (count > 0).then(|| {

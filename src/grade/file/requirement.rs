@@ -3,7 +3,6 @@
 use super::event::Event;
 use super::yaml::Yaml;
 use super::{duration, period};
-use crate::grade::Check;
 use crate::grade::plan::{Requirement, Timing};
 use crate::grade::property::Property;
 use crate::knob::Problem;
@@ -19,8 +18,8 @@ enum Syntax {
 }
 
 const PROPERTIES: [(&str, Syntax); 12] = [
-    ("converged", Syntax::Plain(Property::Check(Check::AllKnow))),
-    ("nothing-invented", Syntax::Plain(Property::Check(Check::NothingInvented))),
+    ("converged", Syntax::Plain(Property::AllKnow)),
+    ("nothing-invented", Syntax::Plain(Property::NothingInvented)),
     ("average", Syntax::Percentage(Property::Average)),
     ("membership", Syntax::Time(Property::Membership)),
     ("max-latency", Syntax::Time(Property::MaxLatency)),
@@ -28,7 +27,7 @@ const PROPERTIES: [(&str, Syntax); 12] = [
     ("only-pull", Syntax::Plain(Property::OnlyPull)),
     ("stops-after", Syntax::Count(Property::StopsAfter)),
     ("neighbors-only", Syntax::Plain(Property::NeighborsOnly)),
-    ("max-bytes-per-node", Syntax::Count(|limit| Property::Check(Check::Bytes(limit)))),
+    ("max-bytes-per-node", Syntax::Count(Property::Bytes)),
     ("messages-per-write-below", Syntax::Count(Property::MessagesPerWrite)),
     ("max-message-size", Syntax::Count(Property::MaxMessageSize)),
 ];
@@ -46,7 +45,7 @@ pub fn parse(field: &Yaml, events: &[Event]) -> Result<Requirement, Problem> {
     let started = || events.iter().filter(|event| event.earliest <= until);
     let has_write = |margin| started().any(|event| event.is_write() && event.earliest + margin <= until);
     let is_too_early = match property {
-        Property::Check(Check::AllKnow) | Property::OnlyPull | Property::StopsAfter(_) => !has_write(Duration::ZERO),
+        Property::AllKnow | Property::OnlyPull | Property::StopsAfter(_) => !has_write(Duration::ZERO),
         Property::MaxLatency(limit) => !has_write(limit),
         Property::Membership(grace) if until < Instant::ZERO + grace => {
             return Err(field.problem("This check comes before the grace period ends, so every program would pass."));
@@ -56,7 +55,7 @@ pub fn parse(field: &Yaml, events: &[Event]) -> Result<Requirement, Problem> {
     if is_too_early {
         return Err(field.problem("Every program would pass this check. Add an “inject” event well before the check."));
     }
-    if when == "by" && matches!(property, Property::Check(Check::AllKnow) | Property::Average(_)) {
+    if when == "by" && matches!(property, Property::AllKnow | Property::Average(_)) {
         let last_event = started().map(|event| event.latest.min(until)).max().unwrap_or(Instant::ZERO);
         return Ok(Requirement::new(last_event, until, Timing::Eventually, property));
     }

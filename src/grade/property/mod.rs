@@ -3,14 +3,19 @@
 mod state;
 mod traffic;
 
+use super::Violation;
 use super::run::Run;
-use super::{Check, Violation};
 use crate::time::Duration;
 
 /// A condition on the nodes' variables, or on the messages sent so far.
 #[derive(Clone, Copy)]
 pub(super) enum Property {
-    Check(Check),
+    /// Every running node has every update that was written, and no others.
+    AllKnow,
+    /// No running node has an update that no client wrote.
+    NothingInvented,
+    /// The average node has sent at most this many bytes so far, including packet headers.
+    Bytes(u64),
     /// Every node's `average` is within this fraction of the mean of all IDs.
     Average(f64),
     /// Every node's `alive` is right about each node that started or crashed at least this long ago.
@@ -41,10 +46,9 @@ impl Property {
 
     pub fn violation(self, run: &Run) -> Option<Violation> {
         match self {
-            Self::Check(Check::AllKnow) => state::missing_update(run).or_else(|| state::invented_update(run)),
-            Self::Check(Check::NothingInvented) => state::invented_update(run),
-            Self::Check(Check::Bytes(limit)) => traffic::too_many_bytes(run, limit),
-            Self::Check(Check::That(check)) => check(&run.look()),
+            Self::AllKnow => state::missing_update(run).or_else(|| state::invented_update(run)),
+            Self::NothingInvented => state::invented_update(run),
+            Self::Bytes(limit) => traffic::too_many_bytes(run, limit),
             Self::Average(tolerance) => state::wrong_average(run, tolerance),
             Self::Membership(grace) => state::wrong_member(run, grace),
             Self::MaxLatency(limit) => state::slow_update(run, limit),

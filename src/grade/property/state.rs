@@ -17,9 +17,8 @@ fn newest(run: &Run) -> Vec<Update> {
 }
 
 fn lacking(run: &Run, update: Update) -> Option<Violation> {
-    let look = run.look();
-    let node = look.running().find(|node| run.simulation.knowledge(*node, update) == Knowledge::Susceptible)?;
-    Some(match look.read(node, "known") {
+    let node = run.running().find(|node| run.simulation.knowledge(*node, update) == Knowledge::Susceptible)?;
+    Some(match run.read(node, "known") {
         Some(Data::Dict(_)) => {
             let (now, entry, written) = (time(run.now()), versioned(update), time(run.monitor().writes[&update]));
             let says = format!("At {now}, node {node} is missing {entry}, written at {written}.");
@@ -38,10 +37,10 @@ pub fn missing_update(run: &Run) -> Option<Violation> {
 }
 
 pub fn invented_update(run: &Run) -> Option<Violation> {
-    let (look, written) = (run.look(), newest(run));
-    look.running().find_map(|node| {
+    let written = newest(run);
+    run.running().find_map(|node| {
         let mut invented = None;
-        look.read(node, "known")?.numbers(&mut |key, version| {
+        run.read(node, "known")?.numbers(&mut |key, version| {
             let was_written = news(key, version).is_some_and(|held| written.iter().any(|update| update.covers(held)));
             // Version 0 stands for "nothing yet", as in a defaultdict.
             if version != 0 && !was_written && invented.is_none() {
@@ -67,15 +66,15 @@ fn invention(run: &Run, node: NodeId, key: &str, version: i64) -> Violation {
 
 /// Finds an update that took longer than `limit` to reach a node. Checks only nodes that were up since the write.
 pub fn slow_update(run: &Run, limit: Duration) -> Option<Violation> {
-    let (look, monitor) = (run.look(), run.monitor());
+    let monitor = run.monitor();
     let mut due = monitor.writes.iter().filter(|(_, written)| **written + limit <= run.now());
     due.find_map(|(&update, &written)| {
-        let mut has_it = vec![false; look.nodes().count()];
+        let mut has_it = vec![false; run.nodes().count()];
         let changes = &monitor.changes[..monitor.changes.partition_point(|change| change.at <= written + limit)];
         for change in changes.iter().filter(|change| change.entry.covers(update)) {
             has_it[change.node.index()] = true;
         }
-        let node = look.running().find(|node| !has_it[node.index()] && run.uptime(*node).started <= written)?;
+        let node = run.running().find(|node| !has_it[node.index()] && run.uptime(*node).started <= written)?;
         let says = format!(
             "The update {}, written at {}, did not reach node {node} within {} ms.",
             versioned(update),
@@ -89,10 +88,9 @@ pub fn slow_update(run: &Run, limit: Duration) -> Option<Violation> {
 }
 
 pub fn wrong_average(run: &Run, tolerance: f64) -> Option<Violation> {
-    let look = run.look();
-    let mean = look.nodes().map(|node| run.program().id(node)).sum::<i64>() as f64 / look.nodes().count() as f64;
-    look.running().find_map(|node| {
-        let estimate = match look.read(node, "average") {
+    let mean = run.nodes().map(|node| run.program().id(node)).sum::<i64>() as f64 / run.nodes().count() as f64;
+    run.running().find_map(|node| {
+        let estimate = match run.read(node, "average") {
             Some(Data::Int(number)) => number as f64,
             Some(Data::Float(number)) => number,
             _ => return Some(undefined(node, "average", "a global number named average")),
@@ -105,20 +103,19 @@ pub fn wrong_average(run: &Run, tolerance: f64) -> Option<Violation> {
 }
 
 pub fn wrong_member(run: &Run, grace: Duration) -> Option<Violation> {
-    let look = run.look();
-    let ids: Vec<_> = look.nodes().map(|node| Data::Int(run.program().id(node))).collect();
+    let ids: Vec<_> = run.nodes().map(|node| Data::Int(run.program().id(node))).collect();
     let is_settled = |since: Instant| since + grace <= run.now();
     let now = || time(run.now());
-    look.running().filter(|node| is_settled(run.uptime(*node).started)).find_map(|node| {
+    run.running().filter(|node| is_settled(run.uptime(*node).started)).find_map(|node| {
         let wrong_list = |says| Violation::new(node, says).blaming(node, run.now(), Focus::change("alive", None));
-        let Some(alive) = look.read(node, "alive").as_ref().and_then(members) else {
+        let Some(alive) = run.read(node, "alive").as_ref().and_then(members) else {
             return Some(undefined(node, "alive", "a global list named alive"));
         };
         if let Some(unknown_node) = alive.iter().find(|member| !ids.contains(member)) {
             let unknown_node = one_line(&unknown_node.to_string());
             return Some(wrong_list(format!("Node {node} lists {unknown_node} as alive, but there is no such node.")));
         }
-        look.nodes().zip(&ids).find_map(|(other, id)| {
+        run.nodes().zip(&ids).find_map(|(other, id)| {
             let uptime = run.uptime(other);
             let says = match (uptime.is_up, alive.contains(id), uptime.crashed) {
                 (true, false, None) => {

@@ -1,7 +1,6 @@
 //! Describes what a test requires of a program, and by when.
 
 use super::{Sample, percent, time};
-use crate::grade::Check;
 use crate::grade::plan::{Plan, Requirement, Timing};
 use crate::grade::property::Property;
 use crate::time::{Duration, Instant};
@@ -10,7 +9,8 @@ use crate::time::{Duration, Instant};
 pub fn variables(plan: &Plan) -> impl Iterator<Item = String> {
     plan.requirements.iter().filter_map(|requirement| {
         let sentence = match requirement.property {
-            Property::Check(Check::AllKnow | Check::NothingInvented)
+            Property::AllKnow
+            | Property::NothingInvented
             | Property::MaxLatency(_)
             | Property::OnlyPull
             | Property::StopsAfter(_) => {
@@ -59,10 +59,9 @@ impl Drawn<'_> {
 
     fn describe(&self) -> Vec<String> {
         let mut sentences = vec![match self.requirement().property {
-            Property::Check(Check::AllKnow) => self.timed("every live node must have every write, and nothing else."),
-            Property::Check(Check::NothingInvented) => self.timed("no node may have a value that no client wrote."),
-            Property::Check(Check::That(_)) => self.timed("the challenge’s own check must pass."),
-            Property::Check(Check::Bytes(limit)) => {
+            Property::AllKnow => self.timed("every live node must have every write, and nothing else."),
+            Property::NothingInvented => self.timed("no node may have a value that no client wrote."),
+            Property::Bytes(limit) => {
                 self.total(&format!("the average node may have sent at most {limit} bytes, including packet headers."))
             }
             Property::MessagesPerWrite(limit) => {
