@@ -149,11 +149,6 @@ pub fn log10(x: f64) -> f64 {
     libm::log10(x)
 }
 
-/// Returns the base-2 logarithm, bit-identical on every target.
-pub fn log2(x: f64) -> f64 {
-    libm::log2(x)
-}
-
 /// Returns e to the power `x`, bit-identical on every target.
 pub fn exp(x: f64) -> f64 {
     libm::exp(x)

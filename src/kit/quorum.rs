@@ -82,11 +82,6 @@ impl Quorum {
         self.answered.len()
     }
 
-    /// Returns the nodes that have replied, in the order of their replies.
-    pub fn answered(&self) -> &[NodeId] {
-        &self.answered
-    }
-
     /// Returns the number of replies required.
     pub fn needed(&self) -> usize {
         self.needed

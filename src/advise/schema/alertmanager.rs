@@ -69,7 +69,6 @@ pub const SCHEMA: Schema = Schema {
         protocol: "swim",
         section: "",
         prefix: "--cluster.",
-        marks: SIGNATURE.marks,
         keys: KEYS,
         own: &[
             own("push-pull-interval", |_| "60s".into()),

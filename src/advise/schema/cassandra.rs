@@ -69,7 +69,6 @@ pub const SCHEMA: Schema = Schema {
         protocol: "cassandra",
         section: "",
         prefix: "",
-        marks: SIGNATURE.marks,
         keys: &[
             turns("num_tokens", "num-tokens"),
             turns("phi_convict_threshold", "phi-convict-threshold"),

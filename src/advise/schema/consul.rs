@@ -53,7 +53,6 @@ pub const LAN: Schema = Schema {
         protocol: "serf",
         section: "gossip_lan",
         prefix: "",
-        marks: SIGNATURE.marks,
         keys: KEYS,
         own: &[own("metadata-bytes", |_| "140".into())],
     },

@@ -78,16 +78,8 @@ pub const DEFAULTS: &[BuiltInValue] = &[
     own("packet-bytes", |_| "10485760".into()),
 ];
 
-pub const PRODUCT: Product = Product {
-    name: "",
-    label: "",
-    protocol: "swim",
-    section: "memberlist",
-    prefix: "",
-    marks: &[],
-    keys: KEYS,
-    own: DEFAULTS,
-};
+pub const PRODUCT: Product =
+    Product { name: "", label: "", protocol: "swim", section: "memberlist", prefix: "", keys: KEYS, own: DEFAULTS };
 
 /// Translates a `-memberlist.*` flag to its key path.
 pub fn flag(key: &str) -> Option<String> {

@@ -32,7 +32,7 @@ const SIGNATURE: Signature = Signature {
 };
 
 pub const SCHEMA: Schema = Schema {
-    product: Product { name: "loki", label: "Loki", marks: SIGNATURE.marks, ..dskit::PRODUCT },
+    product: Product { name: "loki", label: "Loki", ..dskit::PRODUCT },
     signature: &SIGNATURE,
     version: "3.8",
     measured: None,

@@ -34,7 +34,6 @@ pub const SCHEMA: Schema = Schema {
         protocol: "swim",
         section: "",
         prefix: "",
-        marks: SIGNATURE.marks,
         keys: &[
             turns("AwarenessMaxMultiplier", "awareness-max"),
             turns("EnableCompression", "compression"),

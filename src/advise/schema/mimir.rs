@@ -26,7 +26,7 @@ const SIGNATURE: Signature = Signature {
 };
 
 pub const SCHEMA: Schema = Schema {
-    product: Product { name: "mimir", label: "Mimir", marks: SIGNATURE.marks, ..dskit::PRODUCT },
+    product: Product { name: "mimir", label: "Mimir", ..dskit::PRODUCT },
     signature: &SIGNATURE,
     version: "2.x",
     measured: None,

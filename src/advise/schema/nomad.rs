@@ -32,7 +32,6 @@ pub const SCHEMA: Schema = Schema {
         protocol: "serf",
         section: "",
         prefix: "",
-        marks: SIGNATURE.marks,
         keys: &[],
         own: &[
             own("profile", |_| "wan".into()),

@@ -17,8 +17,6 @@ pub struct Product {
     pub section: &'static str,
     /// The prefix that all gossip keys share, such as `cluster-`.
     pub prefix: &'static str,
-    /// Keys, flags and variables that identify the product in an input.
-    pub marks: &'static [&'static str],
     /// The product's gossip-related configuration keys.
     pub keys: &'static [Key],
     /// The product's built-in values for simulator settings.

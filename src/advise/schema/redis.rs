@@ -96,7 +96,6 @@ pub const SCHEMA: Schema = Schema {
         protocol: "redis",
         section: "",
         prefix: "cluster-",
-        marks: SIGNATURE.marks,
         keys: KEYS,
         // One replica per primary, but at least three primaries, as redis-cli requires.
         own: &[own("masters", |members| (members / 2).max(members.min(3)).to_string())],

@@ -29,7 +29,6 @@ pub const SCHEMA: Schema = Schema {
         protocol: "serf",
         section: "",
         prefix: "",
-        marks: SIGNATURE.marks,
         keys: &[turns("profile", "profile"), Key { name: "-disable-compression", role: Role::Unless("compression") }],
         own: &[],
     },

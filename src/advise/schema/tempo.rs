@@ -38,7 +38,7 @@ const OVERRIDES: &[BuiltInValue] = &[
 const DEFAULTS: [BuiltInValue; dskit::DEFAULTS.len() + OVERRIDES.len()] = joined(dskit::DEFAULTS, OVERRIDES);
 
 pub const SCHEMA: Schema = Schema {
-    product: Product { name: "tempo", label: "Tempo", marks: SIGNATURE.marks, own: &DEFAULTS, ..dskit::PRODUCT },
+    product: Product { name: "tempo", label: "Tempo", own: &DEFAULTS, ..dskit::PRODUCT },
     signature: &SIGNATURE,
     version: "3.0",
     measured: None,

@@ -31,7 +31,6 @@ pub const SCHEMA: Schema = Schema {
     product: Product {
         name: "valkey",
         label: "Valkey",
-        marks: SIGNATURE.marks,
         own: &[redis::SCHEMA.product.own[0], own("version", |_| "valkey-9.1".into())],
         ..redis::SCHEMA.product
     },
