@@ -20,7 +20,6 @@ mod renderings;
 mod schema;
 mod search;
 mod study;
-pub mod text;
 
 pub use config::{Basis, Config, Refusal};
 pub use extract::{File, MAX_INPUT_BYTES, Tool};

@@ -2,7 +2,7 @@
 
 use super::Case;
 use gossip_workshop::advise::products::PRODUCTS;
-use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, NETWORK_PROFILES, Question, Refusal, reading, text};
+use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, NETWORK_PROFILES, Question, Refusal, reading};
 use gossip_workshop::registry;
 use gossip_workshop::time::Duration;
 
@@ -140,7 +140,6 @@ fn input_beyond_a_limit_is_refused_with_the_limit() {
         (format!("a: {}{}", "[".repeat(100), "]".repeat(100)), "64 levels"),
     ] {
         assert!(read(&input, Some("consul")).unwrap_err().problem.message.contains(limit), "{limit}");
-        assert!(text::read(&input).problem.is_some());
     }
 }
 
