@@ -24,6 +24,12 @@ pub enum Belief {
     Left = 4,
 }
 
+impl From<Belief> for u32 {
+    fn from(belief: Belief) -> Self {
+        belief as Self
+    }
+}
+
 /// Status counts for one member: how many observers hold each [`Belief`] about it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StatusCounts([u32; 5]);

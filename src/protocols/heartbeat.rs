@@ -65,22 +65,6 @@ pub struct Beat {
 #[derive(Clone, Copy, Debug)]
 pub struct Turn;
 
-/// The status of a peer, as seen by one node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PeerStatus(Belief);
-
-impl From<PeerStatus> for Belief {
-    fn from(PeerStatus(belief): PeerStatus) -> Self {
-        belief
-    }
-}
-
-impl From<PeerStatus> for u32 {
-    fn from(verdict: PeerStatus) -> Self {
-        verdict.0 as Self
-    }
-}
-
 /// Bytes of a heartbeat on the wire: the sender's ID and its update count.
 const BYTES: u32 = 8;
 /// The maximum cluster size. At this size, all-to-all heartbeats already take millions of messages per interval.
@@ -104,7 +88,7 @@ impl Protocol for Heartbeat {
     type Node = Node;
     type Message = Beat;
     type Timer = Turn;
-    type Commons = Views<PeerStatus>;
+    type Commons = Views<Belief>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MAX_NODES {
@@ -120,7 +104,7 @@ impl Protocol for Heartbeat {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
-        ctx.commons.found(self.nodes, self.nodes, PeerStatus(Belief::Alive));
+        ctx.commons.found(self.nodes, self.nodes, Belief::Alive);
         let now = ctx.steady;
         let heard = |from| LastHeartbeat { from, at: now, written: 0 };
         // A real node knows only its own neighbor list, so it assumes that links are symmetric.
@@ -131,13 +115,13 @@ impl Protocol for Heartbeat {
         node.heard = (1..=self.nodes).map(NodeId::new).filter(sends_here).map(heard).collect();
         node.heard.shrink_to_fit();
         for other in (1..=self.nodes).map(NodeId::new) {
-            ctx.commons.set(ctx.me, other, PeerStatus(Belief::Alive));
+            ctx.commons.set(ctx.me, other, Belief::Alive);
         }
         ctx.commons.gather(ctx.me);
         ctx.tick(self.interval, Turn);
     }
 
-    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<PeerStatus>) {
+    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Belief>) {
         node.heard.clear();
         commons.forget(me);
     }
@@ -213,11 +197,11 @@ impl Protocol for Heartbeat {
         if written >= update.version { Knowledge::Removed } else { Knowledge::Susceptible }
     }
 
-    fn belief(&self, commons: &Views<PeerStatus>, observer: NodeId, subject: NodeId) -> Belief {
-        commons.get(observer, subject).0
+    fn belief(&self, commons: &Views<Belief>, observer: NodeId, subject: NodeId) -> Belief {
+        commons.get(observer, subject)
     }
 
-    fn census<'a>(&self, commons: &'a Views<PeerStatus>) -> Option<Cow<'a, Census>> {
+    fn census<'a>(&self, commons: &'a Views<Belief>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
     }
 
@@ -239,11 +223,11 @@ impl Protocol for Heartbeat {
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Views<PeerStatus>, hasher: &mut Fingerprint) {
+    fn fingerprint_commons(&self, commons: &Views<Belief>, hasher: &mut Fingerprint) {
         commons.fingerprint(hasher);
     }
 
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<PeerStatus>) -> usize {
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Belief>) -> usize {
         commons.size() + nodes.map(|node| node.heard.len() * size_of::<LastHeartbeat>()).sum::<usize>()
     }
 }
@@ -266,9 +250,9 @@ impl Node {
 
 /// Sets this node's status for `subject`. If the status changed, reports the change and returns `true`.
 fn set_belief(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
-    let changes = ctx.commons.get(ctx.me, subject).0 != belief;
+    let changes = ctx.commons.get(ctx.me, subject) != belief;
     if changes {
-        ctx.commons.set(ctx.me, subject, PeerStatus(belief));
+        ctx.commons.set(ctx.me, subject, belief);
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
     changes

@@ -82,22 +82,6 @@ pub type List = Rc<[Count]>;
 #[derive(Clone, Copy, Debug)]
 pub struct Turn;
 
-/// The status of a peer, as seen by one node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PeerStatus(Belief);
-
-impl From<PeerStatus> for Belief {
-    fn from(PeerStatus(belief): PeerStatus) -> Self {
-        belief
-    }
-}
-
-impl From<PeerStatus> for u32 {
-    fn from(verdict: PeerStatus) -> Self {
-        verdict.0 as Self
-    }
-}
-
 /// Bytes per member on the wire: an address and a heartbeat counter (van Renesse et al. 1998, section 3).
 const ENTRY: u32 = 8;
 /// Extra bytes for the update count of a member that has written.
@@ -123,7 +107,7 @@ impl Protocol for Heartbeats {
     type Node = Node;
     type Message = List;
     type Timer = Turn;
-    type Commons = Views<PeerStatus>;
+    type Commons = Views<Belief>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MAX_NODES {
@@ -157,18 +141,18 @@ impl Protocol for Heartbeats {
 
     /// Starts with every member considered alive.
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
-        ctx.commons.found(self.nodes, self.nodes, PeerStatus(Belief::Alive));
+        ctx.commons.found(self.nodes, self.nodes, Belief::Alive);
         // The spread of arrival intervals is not known yet, so assume a standard deviation of one interval.
         let arrival_window = ArrivalWindow::new(ctx.steady, self.interval, self.interval);
         node.members = vec![Member { arrival_window, ..Member::default() }; self.nodes as usize];
         for other in (1..=self.nodes).map(NodeId::new) {
-            ctx.commons.set(ctx.me, other, PeerStatus(Belief::Alive));
+            ctx.commons.set(ctx.me, other, Belief::Alive);
         }
         ctx.commons.gather(ctx.me);
         ctx.tick(self.interval, Turn);
     }
 
-    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<PeerStatus>) {
+    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Belief>) {
         node.members.clear();
         commons.forget(me);
     }
@@ -181,7 +165,7 @@ impl Protocol for Heartbeats {
             let view = ctx.commons.seen_by(ctx.me);
             let counts = node.members.iter().enumerate().map(|(index, member)| match NodeId::at(index) {
                 subject if subject == node.me => node.own,
-                subject if view(subject).0 == Belief::Alive => member.heard,
+                subject if view(subject) == Belief::Alive => member.heard,
                 _ => Count::default(),
             });
             let list = counts.collect();
@@ -258,11 +242,11 @@ impl Protocol for Heartbeats {
         if has { Knowledge::Removed } else { Knowledge::Susceptible }
     }
 
-    fn belief(&self, commons: &Views<PeerStatus>, observer: NodeId, subject: NodeId) -> Belief {
-        commons.get(observer, subject).0
+    fn belief(&self, commons: &Views<Belief>, observer: NodeId, subject: NodeId) -> Belief {
+        commons.get(observer, subject)
     }
 
-    fn census<'a>(&self, commons: &'a Views<PeerStatus>) -> Option<Cow<'a, Census>> {
+    fn census<'a>(&self, commons: &'a Views<Belief>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
     }
 
@@ -288,11 +272,11 @@ impl Protocol for Heartbeats {
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Views<PeerStatus>, hasher: &mut Fingerprint) {
+    fn fingerprint_commons(&self, commons: &Views<Belief>, hasher: &mut Fingerprint) {
         commons.fingerprint(hasher);
     }
 
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<PeerStatus>) -> usize {
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Belief>) -> usize {
         commons.size() + nodes.map(|node| node.members.len() * size_of::<Member>()).sum::<usize>()
     }
 }
@@ -303,7 +287,7 @@ impl Heartbeats {
         for (index, member) in node.members.iter_mut().enumerate() {
             let subject = NodeId::at(index);
             let silence = member.arrival_window.silence(ctx.steady);
-            match ctx.commons.get(ctx.me, subject).0 {
+            match ctx.commons.get(ctx.me, subject) {
                 _ if subject == node.me => {}
                 Belief::Alive if self.is_too_long(member, ctx) => {
                     let now = ctx.steady;
@@ -355,9 +339,9 @@ impl Node {
 
 /// Sets this node's status for `subject`. If the status changed, reports the change and returns `true`.
 fn set_belief(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
-    let changes = ctx.commons.get(ctx.me, subject).0 != belief;
+    let changes = ctx.commons.get(ctx.me, subject) != belief;
     if changes {
-        ctx.commons.set(ctx.me, subject, PeerStatus(belief));
+        ctx.commons.set(ctx.me, subject, belief);
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
     changes

@@ -75,27 +75,11 @@ pub struct Cassandra {
     config: Config,
 }
 
-/// A peer's status, such as up or down, as seen by one node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PeerStatus(Belief);
-
-impl From<PeerStatus> for Belief {
-    fn from(PeerStatus(belief): PeerStatus) -> Self {
-        belief
-    }
-}
-
-impl From<PeerStatus> for u32 {
-    fn from(PeerStatus(belief): PeerStatus) -> Self {
-        belief as Self
-    }
-}
-
 /// Storage shared by all nodes, so that identical views and values are stored only once.
 #[derive(Clone, Debug, Default)]
 #[doc(alias = "shared storage")]
 pub struct Commons {
-    views: Views<PeerStatus>,
+    views: Views<Belief>,
     pool: Pool,
 }
 
@@ -274,13 +258,13 @@ impl Protocol for Cassandra {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let Config { nodes, present, .. } = self.config;
-        ctx.commons.views.found(nodes, present, PeerStatus(Belief::Alive));
+        ctx.commons.views.found(nodes, present, Belief::Alive);
         node.digests = vec![Digest::default(); nodes as usize];
         node.peers = vec![Peer::default(); nodes as usize];
         if how == Start::First {
             self.found(node, ctx);
         } else {
-            ctx.commons.views.set(ctx.me, ctx.me, PeerStatus(Belief::Alive));
+            ctx.commons.views.set(ctx.me, ctx.me, Belief::Alive);
             self.boot(node, ctx, how);
         }
     }
@@ -403,7 +387,7 @@ impl Protocol for Cassandra {
     }
 
     fn belief(&self, commons: &Commons, observer: NodeId, subject: NodeId) -> Belief {
-        commons.views.get(observer, subject).0
+        commons.views.get(observer, subject)
     }
 
     fn census<'a>(&self, commons: &'a Commons) -> Option<Cow<'a, Census>> {
@@ -428,7 +412,7 @@ impl Protocol for Cassandra {
         let has_tokens = |other: NodeId| {
             node.peers.get(other.index()).is_some_and(|peer| commons.pool.get(peer.values).status.has_tokens())
         };
-        let is_up = |other: NodeId| other == me || commons.views.get(me, other).0 == Belief::Alive;
+        let is_up = |other: NodeId| other == me || commons.views.get(me, other) == Belief::Alive;
         let parts = self.config.ring.parts(me, |other| is_up(other) && has_tokens(other));
         parts.into_iter().map(|part| (part, true)).collect()
     }

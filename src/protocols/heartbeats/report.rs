@@ -1,6 +1,6 @@
 //! Describes gossiped heartbeats for drawing.
 
-use super::{Detector, Heartbeats, List, Node, PeerStatus, listing};
+use super::{Detector, Heartbeats, List, Node, listing};
 use crate::kit::phi::{self, ArrivalWindow};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
@@ -68,7 +68,7 @@ impl Reporter<Self> for Heartbeats {
         &self,
         _: NodeId,
         node: &Node,
-        _: &Views<PeerStatus>,
+        _: &Views<Belief>,
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
         Some(("heartbeat", node.count(member).beats))

@@ -68,27 +68,11 @@ pub struct Node {
 #[derive(Clone, Debug, Default)]
 #[doc(alias = "shared storage")]
 pub struct Commons {
-    views: Views<PeerStatus>,
+    views: Views<Belief>,
     /// The updates seen so far. The first node to report one counts as its writer, even if the real write came before
     /// the recording began.
     written: BTreeSet<Update>,
     departures: Departures,
-}
-
-/// A peer's membership status, as one node sees it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PeerStatus(Belief);
-
-impl From<PeerStatus> for Belief {
-    fn from(PeerStatus(belief): PeerStatus) -> Self {
-        belief
-    }
-}
-
-impl From<PeerStatus> for u32 {
-    fn from(status: PeerStatus) -> Self {
-        status.0 as Self
-    }
 }
 
 /// A message, as its sender reported it.
@@ -149,7 +133,7 @@ impl Protocol for Recorded {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
-        ctx.commons.views.found(self.nodes, self.nodes, PeerStatus::default());
+        ctx.commons.views.found(self.nodes, self.nodes, Belief::Unknown);
         node.done = self.recording.borrow().before(ctx.me, ctx.now);
         ctx.set_timer(Duration::ZERO, Next);
     }
@@ -219,7 +203,7 @@ impl Protocol for Recorded {
     }
 
     fn belief(&self, commons: &Commons, observer: NodeId, subject: NodeId) -> Belief {
-        commons.views.get(observer, subject).0
+        commons.views.get(observer, subject)
     }
 
     fn census<'a>(&self, commons: &'a Commons) -> Option<Cow<'a, Census>> {
@@ -318,10 +302,9 @@ impl Recorded {
                     ctx.note(Note::Spreading(false));
                 }
                 StateChange::Believes(subject, belief, source)
-                    if subject.number() <= self.nodes
-                        && ctx.commons.views.get(ctx.me, subject) != PeerStatus(belief) =>
+                    if subject.number() <= self.nodes && ctx.commons.views.get(ctx.me, subject) != belief =>
                 {
-                    ctx.commons.views.set(ctx.me, subject, PeerStatus(belief));
+                    ctx.commons.views.set(ctx.me, subject, belief);
                     node.note(ctx, Note::Believes { subject, belief, source }, origin);
                 }
                 _ => {}

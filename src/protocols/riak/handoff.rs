@@ -165,7 +165,7 @@ impl Riak {
         }
         let (partition, other) = pairs[node.comparisons as usize % pairs.len()];
         node.comparisons = node.comparisons.wrapping_add(1);
-        if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
+        if ctx.commons.get(ctx.me, other) == Belief::Alive {
             let hashes = node.data.open(SHAPE, |key| ring.partition(key) == partition);
             node.send(ctx, other, Message::Compared(partition, Rc::new(hashes)));
         }

@@ -77,22 +77,6 @@ pub struct Riak {
     config: Config,
 }
 
-/// A peer's status as one node sees it: unknown, up, down, or no longer a member.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PeerStatus(Belief);
-
-impl From<PeerStatus> for Belief {
-    fn from(PeerStatus(belief): PeerStatus) -> Self {
-        belief
-    }
-}
-
-impl From<PeerStatus> for u32 {
-    fn from(PeerStatus(belief): PeerStatus) -> Self {
-        belief as Self
-    }
-}
-
 /// The state of one node.
 #[derive(Clone, Debug)]
 pub struct Node {
@@ -177,7 +161,7 @@ impl Protocol for Riak {
     type Node = Node;
     type Message = Message;
     type Timer = Timer;
-    type Commons = Views<PeerStatus>;
+    type Commons = Views<Belief>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
@@ -191,7 +175,7 @@ impl Protocol for Riak {
         true
     }
 
-    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<PeerStatus>) {
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<Belief>) {
         commons.add_node();
         self.extend_tables(nodes);
     }
@@ -228,7 +212,7 @@ impl Protocol for Riak {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
-        ctx.commons.found(self.config.nodes, self.config.founding.all().len() as u32, PeerStatus(Belief::Alive));
+        ctx.commons.found(self.config.nodes, self.config.founding.all().len() as u32, Belief::Alive);
         node.connections = vec![PeerConnection::default(); self.config.nodes as usize];
         (node.asked, node.comparisons) = (ctx.dice.below(1 << 30), ctx.dice.below(1 << 30));
         match how {
@@ -246,7 +230,7 @@ impl Protocol for Riak {
         if how == Start::First {
             return;
         }
-        ctx.commons.set(ctx.me, ctx.me, PeerStatus(Belief::Alive));
+        ctx.commons.set(ctx.me, ctx.me, Belief::Alive);
         self.report(node, ctx, &members);
         if let Start::Joining(contact) = how {
             self.join(node, ctx, contact);
@@ -254,7 +238,7 @@ impl Protocol for Riak {
     }
 
     /// The ring, metadata and stored keys are on disk, and survive a crash.
-    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<PeerStatus>) {
+    fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Belief>) {
         let fresh = self.node(me);
         *node = Node {
             ring: node.ring.clone(),
@@ -387,11 +371,11 @@ impl Protocol for Riak {
         if knows { Knowledge::Removed } else { Knowledge::Susceptible }
     }
 
-    fn belief(&self, commons: &Views<PeerStatus>, observer: NodeId, subject: NodeId) -> Belief {
-        commons.get(observer, subject).0
+    fn belief(&self, commons: &Views<Belief>, observer: NodeId, subject: NodeId) -> Belief {
+        commons.get(observer, subject)
     }
 
-    fn census<'a>(&self, commons: &'a Views<PeerStatus>) -> Option<Cow<'a, Census>> {
+    fn census<'a>(&self, commons: &'a Views<Belief>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
     }
 
@@ -407,8 +391,8 @@ impl Protocol for Riak {
     }
 
     /// Includes the ranges that this node covers as a fallback for nodes that it sees as down.
-    fn ranges(&self, me: NodeId, node: &Node, commons: &Views<PeerStatus>) -> Vec<(Range, bool)> {
-        let parts = node.ring.owners.parts(me, |other| other == me || commons.get(me, other).0 == Belief::Alive);
+    fn ranges(&self, me: NodeId, node: &Node, commons: &Views<Belief>) -> Vec<(Range, bool)> {
+        let parts = node.ring.owners.parts(me, |other| other == me || commons.get(me, other) == Belief::Alive);
         parts.into_iter().map(|part| (part, true)).collect()
     }
 
@@ -433,11 +417,11 @@ impl Protocol for Riak {
         hasher.add(u64::from(node.asked) << 32 | u64::from(node.epochs));
     }
 
-    fn fingerprint_commons(&self, commons: &Views<PeerStatus>, hasher: &mut Fingerprint) {
+    fn fingerprint_commons(&self, commons: &Views<Belief>, hasher: &mut Fingerprint) {
         commons.fingerprint(hasher);
     }
 
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<PeerStatus>) -> usize {
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Belief>) -> usize {
         nodes.map(Node::size).sum::<usize>() + commons.size()
     }
 }

@@ -52,15 +52,15 @@ impl Node {
 
 /// Sets this node's view of `subject` to `belief`, and reports an event if that is a change.
 pub fn set_status(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
-    if subject != ctx.me && ctx.commons.get(ctx.me, subject).0 != belief {
-        ctx.commons.set(ctx.me, subject, super::PeerStatus(belief));
+    if subject != ctx.me && ctx.commons.get(ctx.me, subject) != belief {
+        ctx.commons.set(ctx.me, subject, belief);
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
 }
 
 /// Returns whether this node believes that `node` serves requests.
 pub fn is_up(ctx: &Ctx<'_>, node: NodeId) -> bool {
-    node == ctx.me || ctx.commons.get(ctx.me, node).0 == Belief::Alive
+    node == ctx.me || ctx.commons.get(ctx.me, node) == Belief::Alive
 }
 
 impl Riak {
@@ -104,7 +104,7 @@ impl Riak {
         node.connections[other.index()] = PeerConnection::default();
         node.forwarded.retain(|(claimant, _)| *claimant != other);
         ctx.disconnect(other, DISTRIBUTION);
-        if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
+        if ctx.commons.get(ctx.me, other) == Belief::Alive {
             ctx.mark("down").about(other);
             set_status(ctx, other, Belief::Dead);
         }
