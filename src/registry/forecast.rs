@@ -2,9 +2,10 @@
 
 use crate::lab::theory;
 use crate::lab::theory::epidemic::Stage;
-use crate::lab::theory::{Clock, Mode, Quantity, Setting, Stop};
+use crate::lab::theory::{Clock, Quantity, Setting, Stop};
 use crate::protocols::rumor::Rumor;
 use crate::registry::{self, Problems};
+use crate::report::Direction;
 use crate::settings::{Settings, Setup};
 use crate::sim::command::{Command, Timed};
 use crate::sim::query::Until;
@@ -144,11 +145,7 @@ pub fn setting(settings: &Settings, commands: &[Timed]) -> Setting {
         && !crate::sim::machine::wanted(settings);
     Setting {
         nodes: settings.nodes,
-        mode: match settings.choice("mode") {
-            "push" => Mode::Push,
-            "pull" => Mode::Pull,
-            _ => Mode::PushPull,
-        },
+        mode: Direction::new(settings, "mode"),
         fanout: settings.int("fanout"),
         clock: match settings.choice("clock") {
             "timers" => Clock::Timers,

@@ -63,7 +63,7 @@ impl Mechanisms {
     pub fn new(settings: &Settings) -> Self {
         Self {
             gossip_interval: settings.has("interval").then(|| settings.time("interval")),
-            direction: Direction::Both,
+            direction: Direction::PushPull,
             pull_fanout: None,
             is_push_pull: false,
             stop_rule: None,

@@ -5,15 +5,16 @@
 
 use crate::sampling::{every_nth, only_rows};
 use gossip_workshop::lab::theory;
-use gossip_workshop::lab::theory::{Clock, Mode, NoTheory, Quantity, Setting, Stop, epidemic, laws};
+use gossip_workshop::lab::theory::{Clock, NoTheory, Quantity, Setting, Stop, epidemic, laws};
 use gossip_workshop::registry;
 use gossip_workshop::registry::forecast;
+use gossip_workshop::report::Direction;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::time::Instant;
 
 const HALF_A_DIGIT: f64 = 0.000_051;
 
-fn rounds(mode: Mode, nodes: u32, fanout: u32, loss: f64) -> Setting {
+fn rounds(mode: Direction, nodes: u32, fanout: u32, loss: f64) -> Setting {
     Setting { nodes, mode, fanout, clock: Clock::Rounds, loss, latency: 0.0, stop: Stop::Never, disturbed: false }
 }
 
@@ -45,7 +46,7 @@ fn completion_of_push_and_pull_is_exact() {
         (1024, 18.0967, 1.318, 13.8064, 1.339),
     ];
     for (n, push, push_sd, pull, pull_sd) in every_nth(3, table) {
-        for (mode, mean, sd) in [(Mode::Push, push, push_sd), (Mode::Pull, pull, pull_sd)] {
+        for (mode, mean, sd) in [(Direction::Push, push, push_sd), (Direction::Pull, pull, pull_sd)] {
             let got = theory::completion(&rounds(mode, n, 1, 0.0)).unwrap();
             close(got.mean, mean, HALF_A_DIGIT);
             close(got.deviation, sd, 0.000_51);
@@ -56,11 +57,11 @@ fn completion_of_push_and_pull_is_exact() {
 #[test]
 #[ignore = "slow"]
 fn completion_rounds_have_the_exact_distribution() {
-    let table: [(Mode, u32, usize, &[f64]); 4] = [
-        (Mode::Push, 100, 10, &[0.0391, 0.2483, 0.3384, 0.2147, 0.0975, 0.0387, 0.0146, 0.0054, 0.0020]),
-        (Mode::Push, 1000, 15, &[0.0010, 0.0738, 0.3073, 0.3190, 0.1763, 0.0756, 0.0294, 0.0111, 0.0041, 0.0015]),
-        (Mode::Pull, 100, 7, &[0.0111, 0.1360, 0.3188, 0.2814, 0.1498, 0.0636, 0.0246, 0.0092, 0.0034, 0.0012]),
-        (Mode::Pull, 1000, 11, &[0.0081, 0.1364, 0.3330, 0.2813, 0.1442, 0.0601, 0.0232, 0.0087, 0.0032, 0.0012]),
+    let table: [(Direction, u32, usize, &[f64]); 4] = [
+        (Direction::Push, 100, 10, &[0.0391, 0.2483, 0.3384, 0.2147, 0.0975, 0.0387, 0.0146, 0.0054, 0.0020]),
+        (Direction::Push, 1000, 15, &[0.0010, 0.0738, 0.3073, 0.3190, 0.1763, 0.0756, 0.0294, 0.0111, 0.0041, 0.0015]),
+        (Direction::Pull, 100, 7, &[0.0111, 0.1360, 0.3188, 0.2814, 0.1498, 0.0636, 0.0246, 0.0092, 0.0034, 0.0012]),
+        (Direction::Pull, 1000, 11, &[0.0081, 0.1364, 0.3330, 0.2813, 0.1442, 0.0601, 0.0232, 0.0087, 0.0032, 0.0012]),
     ];
     for (mode, n, first, odds) in table {
         let got = theory::completion_distribution(&rounds(mode, n, 1, 0.0)).unwrap();
@@ -75,7 +76,7 @@ fn completion_rounds_have_the_exact_distribution() {
 fn push_lies_within_the_bounds_of_doerr_and_kuennemann() {
     // Doerr and Künnemann 2014: floor(log2 n) + ln n - 1.116 ≤ E ≤ ceil(log2 n) + ln n + 2.765 + o(1).
     for n in [16u32, 100, 512, 1000] {
-        let mean = theory::completion(&rounds(Mode::Push, n, 1, 0.0)).unwrap().mean;
+        let mean = theory::completion(&rounds(Direction::Push, n, 1, 0.0)).unwrap().mean;
         let (log, ln) = (f64::from(n).log2(), f64::from(n).ln());
         assert!((log.floor() + ln - 1.116..log.ceil() + ln + 2.765).contains(&mean), "{n}: {mean}");
     }
@@ -86,19 +87,19 @@ fn push_lies_within_the_bounds_of_doerr_and_kuennemann() {
 fn push_pull_and_wider_fanout_agree_with_simulation() {
     // Each row ends with a Monte Carlo mean and its number of runs. The tolerance uses the chain's standard deviation.
     let table = [
-        (Mode::PushPull, 1, 100, 6.530, 40_000.0),
-        (Mode::PushPull, 1, 1000, 9.151, 20_000.0),
-        (Mode::Push, 2, 100, 7.351, 40_000.0),
-        (Mode::Push, 2, 1000, 10.668, 20_000.0),
-        (Mode::Push, 3, 100, 5.630, 40_000.0),
-        (Mode::Push, 3, 1000, 8.173, 20_000.0),
+        (Direction::PushPull, 1, 100, 6.530, 40_000.0),
+        (Direction::PushPull, 1, 1000, 9.151, 20_000.0),
+        (Direction::Push, 2, 100, 7.351, 40_000.0),
+        (Direction::Push, 2, 1000, 10.668, 20_000.0),
+        (Direction::Push, 3, 100, 5.630, 40_000.0),
+        (Direction::Push, 3, 1000, 8.173, 20_000.0),
     ];
     for (mode, fanout, n, mean, runs) in every_nth(2, table) {
         let got = theory::completion(&rounds(mode, n, fanout, 0.0)).unwrap();
         close(got.mean, mean, 4.0 * got.deviation / f64::sqrt(runs) + 0.0005);
     }
     let deviation = |mode, fanout| theory::completion(&rounds(mode, 1000, fanout, 0.0)).unwrap().deviation;
-    let deviations = [(Mode::PushPull, 1, 0.50), (Mode::Push, 2, 0.71), (Mode::Push, 3, 0.45)];
+    let deviations = [(Direction::PushPull, 1, 0.50), (Direction::Push, 2, 0.71), (Direction::Push, 3, 0.45)];
     for (mode, fanout, expected) in only_rows(&[1], deviations) {
         close(deviation(mode, fanout), expected, 0.015);
     }
@@ -110,14 +111,14 @@ fn leading_terms_differ_from_the_chain_by_a_constant() {
     // Doerr and Kostrygin 2017: every formula is right up to O(1). Between 256 and 1,024 nodes the difference may
     // move by a few hundredths; a wrong leading term would move it by half a round or more.
     let cases = [
-        (Mode::Push, 1, 0.0),
-        (Mode::Push, 1, 0.3),
-        (Mode::Push, 3, 0.0),
-        (Mode::Push, 3, 0.3),
-        (Mode::Pull, 1, 0.0),
-        (Mode::Pull, 1, 0.3),
-        (Mode::PushPull, 1, 0.0),
-        (Mode::PushPull, 1, 0.3),
+        (Direction::Push, 1, 0.0),
+        (Direction::Push, 1, 0.3),
+        (Direction::Push, 3, 0.0),
+        (Direction::Push, 3, 0.3),
+        (Direction::Pull, 1, 0.0),
+        (Direction::Pull, 1, 0.3),
+        (Direction::PushPull, 1, 0.0),
+        (Direction::PushPull, 1, 0.3),
     ];
     for (mode, fanout, loss) in only_rows(&[1, 5], cases) {
         let excess = |n| {
@@ -132,12 +133,12 @@ fn leading_terms_differ_from_the_chain_by_a_constant() {
 #[test]
 fn leading_terms_reproduce_the_printed_excess() {
     let excess = |mode, n, mean: f64| mean - laws::rounds_to_all(mode, n, 1, 0.0).unwrap();
-    close(excess(Mode::Push, 1000, 18.0383), 1.165, 0.0006);
-    close(excess(Mode::Pull, 1000, 13.7671), 1.013, 0.0006);
-    close(excess(Mode::Push, 10, 6.0471), 0.423, 0.0006);
-    close(excess(Mode::PushPull, 10_000, 11.616), 0.03, 0.01);
-    close(10.668 - laws::rounds_to_all(Mode::Push, 1000, 2, 0.0).unwrap(), 0.93, 0.01);
-    close(8.173 - laws::rounds_to_all(Mode::Push, 1000, 3, 0.0).unwrap(), 0.89, 0.01);
+    close(excess(Direction::Push, 1000, 18.0383), 1.165, 0.0006);
+    close(excess(Direction::Pull, 1000, 13.7671), 1.013, 0.0006);
+    close(excess(Direction::Push, 10, 6.0471), 0.423, 0.0006);
+    close(excess(Direction::PushPull, 10_000, 11.616), 0.03, 0.01);
+    close(10.668 - laws::rounds_to_all(Direction::Push, 1000, 2, 0.0).unwrap(), 0.93, 0.01);
+    close(8.173 - laws::rounds_to_all(Direction::Push, 1000, 3, 0.0).unwrap(), 0.89, 0.01);
 }
 
 // Mean curves.
@@ -156,7 +157,7 @@ fn means(setting: &Setting) -> Vec<f64> {
 
 #[test]
 fn mean_curves_of_push_and_pull_are_exact_and_equal_at_100_nodes() {
-    let (push, pull) = (means(&rounds(Mode::Push, 100, 1, 0.0)), means(&rounds(Mode::Pull, 100, 1, 0.0)));
+    let (push, pull) = (means(&rounds(Direction::Push, 100, 1, 0.0)), means(&rounds(Direction::Pull, 100, 1, 0.0)));
     for (round, want) in (1..).zip(MEAN_100) {
         close(push[round], want, HALF_A_DIGIT);
         close(push[round], pull[round], 1e-12);
@@ -169,8 +170,8 @@ fn mean_curves_of_push_and_pull_are_exact_and_equal_at_100_nodes() {
 #[test]
 fn duality_holds_with_loss_and_fanout() {
     for (fanout, loss) in [(1, 0.25), (3, 0.0), (3, 0.4)] {
-        let push = means(&rounds(Mode::Push, 60, fanout, loss));
-        let pull = means(&rounds(Mode::Pull, 60, fanout, loss));
+        let push = means(&rounds(Direction::Push, 60, fanout, loss));
+        let pull = means(&rounds(Direction::Pull, 60, fanout, loss));
         for (a, b) in push.iter().zip(&pull) {
             close(*a, *b, 1e-12);
         }
@@ -181,7 +182,7 @@ fn duality_holds_with_loss_and_fanout() {
 #[ignore = "slow"]
 fn large_clusters_are_right_to_a_few_ten_thousandths() {
     // At 1,000 nodes, `predict` uses its large-cluster approximation, whereas the table is exact.
-    for mode in [Mode::Push, Mode::Pull] {
+    for mode in [Direction::Push, Direction::Pull] {
         let curve = means(&rounds(mode, 1000, 1, 0.0));
         for (round, want) in (1..).zip(MEAN_1000) {
             close(curve[round], want, 0.000_4 + HALF_A_DIGIT);
@@ -205,14 +206,16 @@ fn after_round_matches_the_tail_formulas_of_demers() {
     }
     let n = 100_000;
     let missing = |mode| 1.0 - theory::after_round(&rounds(mode, n, 1, 0.0), 50_000.0).unwrap() / 1e5;
-    close(missing(Mode::Pull), 0.25, 1e-5);
-    close(missing(Mode::Push), 0.30327, 1e-5);
-    close(missing(Mode::PushPull), 0.25 * (-0.5f64).exp(), 1e-5);
+    close(missing(Direction::Pull), 0.25, 1e-5);
+    close(missing(Direction::Push), 0.30327, 1e-5);
+    close(missing(Direction::PushPull), 0.25 * (-0.5f64).exp(), 1e-5);
 }
 
 #[test]
 fn the_first_round_of_the_chain_matches_after_round() {
-    for (mode, fanout, loss) in [(Mode::PushPull, 1, 0.0), (Mode::PushPull, 3, 0.2), (Mode::Push, 4, 0.5)] {
+    for (mode, fanout, loss) in
+        [(Direction::PushPull, 1, 0.0), (Direction::PushPull, 3, 0.2), (Direction::Push, 4, 0.5)]
+    {
         let setting = rounds(mode, 90, fanout, loss);
         let expected = theory::after_round(&setting, 1.0).unwrap();
         close(means(&setting)[1] * 90.0, expected, 1e-11);
@@ -223,7 +226,7 @@ fn the_first_round_of_the_chain_matches_after_round() {
 fn logistic_is_not_the_synchronous_curve() {
     // The SI model informs half of 1,000 nodes in ln 999 = 6.9 time units, whereas synchronous push needs 9.7 rounds.
     close(crate::laws::logistic(0.001, 1.0, 999f64.ln()), 0.5, 1e-12);
-    let curve = means(&rounds(Mode::Push, 1000, 1, 0.0));
+    let curve = means(&rounds(Direction::Push, 1000, 1, 0.0));
     let half = curve.iter().position(|&share| share > 0.5).unwrap();
     let crossing = half as f64 - (curve[half] - 0.5) / (curve[half] - curve[half - 1]);
     close(crossing, 9.7, 0.05);
@@ -231,7 +234,7 @@ fn logistic_is_not_the_synchronous_curve() {
 
 // Poisson clocks.
 
-fn poisson(mode: Mode, nodes: u32, fanout: u32, loss: f64) -> Setting {
+fn poisson(mode: Direction, nodes: u32, fanout: u32, loss: f64) -> Setting {
     Setting { clock: Clock::Poisson, ..rounds(mode, nodes, fanout, loss) }
 }
 
@@ -245,7 +248,7 @@ fn poisson_completion_is_exact() {
     ];
     for (n, push, push_sd, both, both_sd) in table {
         for (mode, mean, sd) in
-            [(Mode::Push, push, push_sd), (Mode::Pull, push, push_sd), (Mode::PushPull, both, both_sd)]
+            [(Direction::Push, push, push_sd), (Direction::Pull, push, push_sd), (Direction::PushPull, both, both_sd)]
         {
             let got = theory::completion(&poisson(mode, n, 1, 0.0)).unwrap();
             close(got.mean, mean, HALF_A_DIGIT);
@@ -256,7 +259,7 @@ fn poisson_completion_is_exact() {
 
 #[test]
 fn poisson_curve_of_two_nodes_is_an_exponential() {
-    let forecast = theory::predict(&poisson(Mode::Push, 2, 1, 0.0)).unwrap();
+    let forecast = theory::predict(&poisson(Direction::Push, 2, 1, 0.0)).unwrap();
     for point in forecast.points {
         close(point.mean, 1.0 - 0.5 * (-point.time).exp(), 1e-12);
     }
@@ -280,7 +283,7 @@ fn poisson_curve_has_the_exact_mean_delay() {
     // The area above the curve is the mean time until a node is informed. Trapezoids of a tenth of an interval add an
     // error below 0.001, and so does the approximation used from 513 nodes on.
     for (n, tolerance) in [(100, 0.001), (1000, 0.002)] {
-        let points = theory::predict(&poisson(Mode::Push, n, 1, 0.0)).unwrap().points;
+        let points = theory::predict(&poisson(Direction::Push, n, 1, 0.0)).unwrap().points;
         let area: f64 = points
             .windows(2)
             .map(|pair| (pair[1].time - pair[0].time) * (1.0 - (pair[0].mean + pair[1].mean) / 2.0))
@@ -292,8 +295,8 @@ fn poisson_curve_has_the_exact_mean_delay() {
 #[test]
 #[ignore = "slow"]
 fn poisson_push_and_pull_share_one_curve() {
-    let (push, pull) = (means(&poisson(Mode::Push, 200, 1, 0.0)), means(&poisson(Mode::Pull, 200, 1, 0.0)));
-    let both = means(&poisson(Mode::PushPull, 200, 1, 0.0));
+    let (push, pull) = (means(&poisson(Direction::Push, 200, 1, 0.0)), means(&poisson(Direction::Pull, 200, 1, 0.0)));
+    let both = means(&poisson(Direction::PushPull, 200, 1, 0.0));
     // Uniformization drops a probability of 1e-14 per step.
     for (step, share) in push.iter().enumerate() {
         close(*share, pull[step], 1e-11);
@@ -308,10 +311,10 @@ fn poisson_push_and_pull_share_one_curve() {
 #[ignore = "slow"]
 fn predicted_curves_are_monotone_and_their_bands_are_ordered() {
     let settings = [
-        rounds(Mode::Push, 40, 1, 0.0),
-        rounds(Mode::PushPull, 5_000, 2, 0.3),
-        poisson(Mode::Push, 5_000, 3, 0.1),
-        poisson(Mode::Pull, 100, 1, 0.5),
+        rounds(Direction::Push, 40, 1, 0.0),
+        rounds(Direction::PushPull, 5_000, 2, 0.3),
+        poisson(Direction::Push, 5_000, 3, 0.1),
+        poisson(Direction::Pull, 100, 1, 0.5),
     ];
     for setting in settings {
         let points = theory::predict(&setting).unwrap().points;
@@ -328,9 +331,9 @@ fn predicted_curves_are_monotone_and_their_bands_are_ordered() {
 #[test]
 fn residue_laws_follow_the_stop_rule() {
     let coin = Stop::Coin { k: 2, feedback: true };
-    let sequential = Setting { clock: Clock::Timers, stop: coin, ..rounds(Mode::Push, 1000, 1, 0.0) };
+    let sequential = Setting { clock: Clock::Timers, stop: coin, ..rounds(Direction::Push, 1000, 1, 0.0) };
     close(theory::residue(&sequential).unwrap(), 0.05952, 0.000_006);
-    let forward_once = Setting { stop: Stop::Sends { k: 4 }, ..rounds(Mode::Push, 10_000, 4, 0.5) };
+    let forward_once = Setting { stop: Stop::Sends { k: 4 }, ..rounds(Direction::Push, 10_000, 4, 0.5) };
     close(theory::residue(&forward_once).unwrap(), 1.0 - 0.79681, 0.000_006);
 }
 
@@ -338,7 +341,7 @@ fn residue_laws_follow_the_stop_rule() {
 
 #[test]
 fn a_send_limit_changes_the_curve_only_once_a_node_has_stopped() {
-    let endless = rounds(Mode::Push, 20, 1, 0.0);
+    let endless = rounds(Direction::Push, 20, 1, 0.0);
     let limited = Setting { stop: Stop::Sends { k: 5 }, ..endless };
     let [without, with] = [endless, limited].map(|setting| theory::predict(&setting).unwrap().points);
     for round in 0..=5 {
@@ -392,7 +395,7 @@ fn the_curve_under_a_send_limit_is_the_mean_of_many_runs() {
 
 #[test]
 fn no_curve_is_drawn_where_none_applies() {
-    let push = rounds(Mode::Push, 100, 1, 0.0);
+    let push = rounds(Direction::Push, 100, 1, 0.0);
     let why = |setting: Setting| theory::predict(&setting).unwrap_err();
     assert_eq!(why(Setting { clock: Clock::Timers, ..push }), NoTheory::RandomPhases);
     assert_eq!(why(Setting { clock: Clock::Sweep, ..push }), NoTheory::Sweep);
@@ -407,11 +410,11 @@ fn no_curve_is_drawn_where_none_applies() {
 #[test]
 fn no_residue_is_given_where_none_applies() {
     let counter = Stop::Counter { k: 2, feedback: true, reset: false };
-    let push = Setting { clock: Clock::Poisson, stop: counter, ..rounds(Mode::Push, 100, 1, 0.0) };
+    let push = Setting { clock: Clock::Poisson, stop: counter, ..rounds(Direction::Push, 100, 1, 0.0) };
     let why = |setting: Setting| theory::residue(&setting).unwrap_err();
     close(theory::residue(&push).unwrap(), 0.05952, 0.000_006);
     assert_eq!(why(Setting { clock: Clock::Rounds, ..push }), NoTheory::JudgedTogether);
-    assert_eq!(why(Setting { mode: Mode::Pull, ..push }), NoTheory::PullResidue);
+    assert_eq!(why(Setting { mode: Direction::Pull, ..push }), NoTheory::PullResidue);
     assert_eq!(why(Setting { loss: 0.1, ..push }), NoTheory::FeedbackLost);
     assert_eq!(why(Setting { fanout: 2, ..push }), NoTheory::JudgedTogether);
     let reset = Stop::Counter { k: 2, feedback: true, reset: true };
@@ -429,7 +432,7 @@ fn expect(setting: &Setting, quantity: Quantity) -> f64 {
 #[ignore = "slow"]
 fn rounds_to_all_match_the_chain_and_simulation() {
     // First the exact values, then Monte Carlo means with a tolerance of four standard errors.
-    let push = |nodes, fanout| expect(&rounds(Mode::Push, nodes, fanout, 0.0), Quantity::ToAll);
+    let push = |nodes, fanout| expect(&rounds(Direction::Push, nodes, fanout, 0.0), Quantity::ToAll);
     close(push(100, 1), 12.3045, HALF_A_DIGIT);
     for (nodes, want) in [(1000, 18.0383), (1024, 18.0967)] {
         close(push(nodes, 1), want, 0.01);
@@ -439,30 +442,30 @@ fn rounds_to_all_match_the_chain_and_simulation() {
     {
         close(push(nodes, fanout), want, error + 0.01);
     }
-    close(expect(&rounds(Mode::Pull, 1000, 1, 0.0), Quantity::ToAll), 13.7671, 0.01);
-    close(expect(&rounds(Mode::PushPull, 10_000, 1, 0.0), Quantity::ToAll), 11.616, 0.045 + 0.01);
-    close(expect(&poisson(Mode::Push, 1000, 1, 0.0), Quantity::ToAll), 14.954, HALF_A_DIGIT);
+    close(expect(&rounds(Direction::Pull, 1000, 1, 0.0), Quantity::ToAll), 13.7671, 0.01);
+    close(expect(&rounds(Direction::PushPull, 10_000, 1, 0.0), Quantity::ToAll), 11.616, 0.045 + 0.01);
+    close(expect(&poisson(Direction::Push, 1000, 1, 0.0), Quantity::ToAll), 14.954, HALF_A_DIGIT);
     let leading = |setting| theory::expected(&setting, Quantity::ToAll).unwrap().leading;
-    close(leading(rounds(Mode::Push, 1000, 3, 0.0)).unwrap(), 7.2855, HALF_A_DIGIT);
-    assert_eq!(leading(rounds(Mode::Pull, 1000, 2, 0.0)), None);
+    close(leading(rounds(Direction::Push, 1000, 3, 0.0)).unwrap(), 7.2855, HALF_A_DIGIT);
+    assert_eq!(leading(rounds(Direction::Pull, 1000, 2, 0.0)), None);
 }
 
 #[test]
 fn the_mean_delay_is_the_area_over_the_curve() {
-    close(expect(&rounds(Mode::Push, 1000, 1, 0.0), Quantity::MeanDelay), 10.0725, 0.0005);
-    close(expect(&rounds(Mode::Pull, 100, 1, 0.0), Quantity::MeanDelay), 6.7572, 0.0005);
-    close(expect(&poisson(Mode::Push, 100, 1, 0.0), Quantity::MeanDelay), mean_first_hearing(100), 0.001);
+    close(expect(&rounds(Direction::Push, 1000, 1, 0.0), Quantity::MeanDelay), 10.0725, 0.0005);
+    close(expect(&rounds(Direction::Pull, 100, 1, 0.0), Quantity::MeanDelay), 6.7572, 0.0005);
+    close(expect(&poisson(Direction::Push, 100, 1, 0.0), Quantity::MeanDelay), mean_first_hearing(100), 0.001);
 }
 
 #[test]
 fn the_traffic_of_a_stop_rule_follows_from_its_residue() {
-    let feedback = Setting { stop: Stop::Coin { k: 1, feedback: true }, ..poisson(Mode::Push, 1000, 1, 0.0) };
+    let feedback = Setting { stop: Stop::Coin { k: 1, feedback: true }, ..poisson(Direction::Push, 1000, 1, 0.0) };
     close(expect(&feedback, Quantity::Traffic), 2.0 * (1.0 - 0.20319), 0.0001);
     close(expect(&feedback, Quantity::Redundant), 0.5, 1e-12);
-    let blind = Setting { stop: Stop::Sends { k: 4 }, ..rounds(Mode::Push, 1000, 2, 0.5) };
+    let blind = Setting { stop: Stop::Sends { k: 4 }, ..rounds(Direction::Push, 1000, 2, 0.5) };
     close(expect(&blind, Quantity::Traffic), 4.0 * 0.79681, 0.0001);
     close(expect(&blind, Quantity::Redundant), 0.5, 1e-12);
-    let endless = poisson(Mode::Push, 1000, 1, 0.0);
+    let endless = poisson(Direction::Push, 1000, 1, 0.0);
     assert_eq!(theory::expected(&endless, Quantity::Traffic), Err(NoTheory::Unstopped));
 }
 
@@ -471,7 +474,7 @@ fn the_traffic_of_a_stop_rule_follows_from_its_residue() {
 #[test]
 fn without_a_stop_rule_the_epidemic_is_logistic() {
     for fanout in [1, 3] {
-        let course = epidemic::course(&poisson(Mode::Push, 100_000, fanout, 0.1)).unwrap();
+        let course = epidemic::course(&poisson(Direction::Push, 100_000, fanout, 0.1)).unwrap();
         for stage in course.points.iter().step_by(20) {
             let want = crate::laws::logistic(1e-5, 0.9 * f64::from(fanout), stage.time);
             close(stage.informed, want, 0.0001);
@@ -482,7 +485,7 @@ fn without_a_stop_rule_the_epidemic_is_logistic() {
 
 #[test]
 fn the_residue_of_an_epidemic_matches_the_final_size_relation() {
-    let poisson = poisson(Mode::Push, 1_000_000, 1, 0.0);
+    let poisson = poisson(Direction::Push, 1_000_000, 1, 0.0);
     let feedback = |k| Setting { stop: Stop::Coin { k, feedback: true }, ..poisson };
     for (k, want) in (1..).zip([0.20319, 0.05952, 0.01983]) {
         let course = epidemic::course(&feedback(k)).unwrap();
@@ -501,10 +504,10 @@ fn the_residue_of_an_epidemic_matches_the_final_size_relation() {
 #[test]
 fn no_epidemic_curve_is_given_where_the_equations_do_not_apply() {
     let why = |setting: Setting| epidemic::course(&setting).unwrap_err();
-    let push = poisson(Mode::Push, 100, 1, 0.0);
-    assert_eq!(why(rounds(Mode::Push, 100, 1, 0.0)), NoTheory::Doubling);
+    let push = poisson(Direction::Push, 100, 1, 0.0);
+    assert_eq!(why(rounds(Direction::Push, 100, 1, 0.0)), NoTheory::Doubling);
     assert_eq!(why(Setting { clock: Clock::Timers, ..push }), NoTheory::RandomPhases);
     let coin = Stop::Coin { k: 1, feedback: true };
     assert_eq!(why(Setting { stop: coin, fanout: 2, ..push }), NoTheory::JudgedTogether);
-    assert_eq!(why(Setting { stop: coin, mode: Mode::Pull, ..push }), NoTheory::PullResidue);
+    assert_eq!(why(Setting { stop: coin, mode: Direction::Pull, ..push }), NoTheory::PullResidue);
 }

@@ -63,7 +63,7 @@ impl Gap {
         match (written, evaluation.convergence) {
             (_, Convergence::Never(Reason::UpdateLost)) => None,
             ([], Convergence::Never(Reason::MassLost | Reason::SpreadStopped)) if follows_topology(world) => {
-                let reached = Graph::new(world, Direction::Both).reach(&[NodeId::new(1)], &|_, _| true);
+                let reached = Graph::new(world, Direction::PushPull).reach(&[NodeId::new(1)], &|_, _| true);
                 reached.contains(&false).then_some(Self { kind: GapKind::NoLink, node: None })
             }
             (updates, _) => {
@@ -87,7 +87,7 @@ impl Gap {
             let leads_on = |node: &NodeId| graph.0[node.index()].iter().any(|next| !live[next.index()]);
             let mut dead = world.nodes().filter(|node| live[node.index()] && leads_on(node));
             (GapKind::DeadNode, dead.next().filter(|_| dead.next().is_none()))
-        } else if helps(&Graph::new(world, Direction::Both).reach(&holders, &|_, _| true)) {
+        } else if helps(&Graph::new(world, Direction::PushPull).reach(&holders, &|_, _| true)) {
             (GapKind::OneWay, None)
         } else {
             (GapKind::NoLink, None)

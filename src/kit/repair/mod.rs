@@ -37,48 +37,17 @@ use super::table::{Keys, Row, Table, Updates};
 use crate::dice::Dice;
 use crate::ids::{NodeId, Update};
 use crate::knob::Problem;
+use crate::report::Direction;
 use crate::settings::Settings;
 use message::{Scope, Versions};
 use order::Order;
-use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The maximum number of keys per writer.
 pub const MAX_KEYS: u64 = 1 << 10;
 
-/// The direction in which updates flow during an exchange.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Direction {
-    /// The initiator sends updates to its peer.
-    Push,
-    /// The initiator requests updates from its peer.
-    Pull,
-    /// Updates flow both ways.
-    PushPull,
-}
-
 /// The setting values that name each [`Direction`], in declaration order.
 pub const DIRECTIONS: &[&str] = &["push", "pull", "push-pull"];
-
-impl Direction {
-    /// Reads the direction from the setting named `knob`, whose choices must be [`DIRECTIONS`].
-    pub fn new(settings: &Settings, knob: &str) -> Self {
-        match settings.choice(knob) {
-            "push" => Self::Push,
-            "pull" => Self::Pull,
-            _ => Self::PushPull,
-        }
-    }
-
-    /// Returns this direction from the peer's point of view.
-    fn reversed(self) -> Self {
-        match self {
-            Self::Push => Self::Pull,
-            Self::Pull => Self::Push,
-            Self::PushPull => Self::PushPull,
-        }
-    }
-}
 
 /// The method by which replicas find their differences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,8 @@
 //! Probabilities for how one node's turn changes the number of informed nodes.
 
-use super::{Clock, Mode, Setting};
+use super::{Clock, Setting};
 use crate::dice::pow;
+use crate::report::Direction;
 
 /// The probabilities of successful pushes and pulls for one [`Setting`].
 pub(super) struct Contacts {
@@ -26,8 +27,8 @@ impl Contacts {
             Clock::Rounds | Clock::Sweep => arrives,
             Clock::Timers | Clock::Poisson => arrives * arrives,
         };
-        let push_chance = if setting.mode == Mode::Pull { 0.0 } else { arrives };
-        let pull_chance = if setting.mode == Mode::Push { 0.0 } else { answered };
+        let push_chance = if setting.mode == Direction::Pull { 0.0 } else { arrives };
+        let pull_chance = if setting.mode == Direction::Push { 0.0 } else { answered };
         Self {
             nodes: setting.nodes,
             fanout,

@@ -5,7 +5,8 @@
 //! Poisson clocks, *once many nodes are informed*. The start is random, so a single run follows the same curve up to a
 //! few intervals earlier or later.
 
-use super::{Clock, Contacts, Mode, NoTheory, Setting, Stop, possible, require_immediate_feedback, residue};
+use super::{Clock, Contacts, NoTheory, Setting, Stop, possible, require_immediate_feedback, residue};
+use crate::report::Direction;
 
 /// The trajectory of an epidemic that starts with one infective node.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,7 +95,7 @@ impl Equations {
             return Err(NoTheory::Latency);
         }
         let removal = removal(setting)?;
-        if removal.stages > 0 && setting.mode != Mode::Push {
+        if removal.stages > 0 && setting.mode != Direction::Push {
             return Err(NoTheory::PullResidue);
         }
         Ok(Self { contacts: Contacts::new(setting), rate: f64::from(setting.fanout), removal })

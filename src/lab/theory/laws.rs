@@ -1,23 +1,24 @@
 //! Closed forms for spreading, each with its source.
 
-use super::{Mode, Spread};
+use super::Spread;
 use crate::dice::{exp, ln};
+use crate::report::Direction;
 
 /// Returns the leading terms of the expected number of synchronous rounds until all nodes are informed, up to an
 /// additive constant. Returns `None` for pull or push-pull with a fanout other than 1, which has no published formula.
 ///
 /// Push: Frieze and Grimmett 1985, Pittel 1987; push-pull: Karp et al. 2000; loss and fanout: Doerr and Kostrygin 2017.
-pub fn rounds_to_all(mode: Mode, nodes: u32, fanout: u32, loss: f64) -> Option<f64> {
+pub fn rounds_to_all(mode: Direction, nodes: u32, fanout: u32, loss: f64) -> Option<f64> {
     let n = f64::from(nodes);
     let (f, arrives) = (f64::from(fanout), 1.0 - loss);
     let log = |base: f64, x: f64| ln(x) / ln(base);
     match mode {
-        Mode::Push => Some(log(1.0 + f * arrives, n) + ln(n) / (f * arrives)),
+        Direction::Push => Some(log(1.0 + f * arrives, n) + ln(n) / (f * arrives)),
         _ if fanout != 1 => None,
-        Mode::Pull if loss == 0.0 => Some(log(2.0, n) + log(2.0, ln(n))),
-        Mode::Pull => Some(log(1.0 + arrives, n) - ln(n) / ln(loss)),
-        Mode::PushPull if loss == 0.0 => Some(log(3.0, n) + log(2.0, ln(n))),
-        Mode::PushPull => Some(log(1.0 + 2.0 * arrives, n) + ln(n) / (arrives - ln(loss))),
+        Direction::Pull if loss == 0.0 => Some(log(2.0, n) + log(2.0, ln(n))),
+        Direction::Pull => Some(log(1.0 + arrives, n) - ln(n) / ln(loss)),
+        Direction::PushPull if loss == 0.0 => Some(log(3.0, n) + log(2.0, ln(n))),
+        Direction::PushPull => Some(log(1.0 + 2.0 * arrives, n) + ln(n) / (arrives - ln(loss))),
     }
 }
 

@@ -27,6 +27,7 @@ mod population;
 mod rounds;
 mod send_limit;
 
+use crate::report::Direction;
 use contacts::Contacts;
 pub use expected::{Expected, Quantity, expected};
 use std::fmt;
@@ -37,17 +38,6 @@ const LARGEST_EXACT: u32 = 1_024;
 /// The largest mean latency, as a fraction of the interval, for which the zero-latency models apply. Every hop adds the
 /// latency, so at 1% a run with a thousand nodes lags by up to a tenth of an interval.
 pub const LARGEST_LATENCY: f64 = 0.01;
-
-/// The direction in which a contact transfers the update.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mode {
-    /// Informed nodes send the update to their partners.
-    Push,
-    /// Uninformed nodes request the update from their partners.
-    Pull,
-    /// Nodes both push and pull.
-    PushPull,
-}
 
 /// When nodes act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +69,7 @@ pub enum Stop {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Setting {
     pub nodes: u32,
-    pub mode: Mode,
+    pub mode: Direction,
     /// Distinct partners per turn.
     pub fanout: u32,
     pub clock: Clock,
@@ -199,7 +189,7 @@ pub fn residue(setting: &Setting) -> Result<f64, NoTheory> {
     if setting.stop == Stop::Never {
         return Ok(0.0);
     }
-    if setting.mode != Mode::Push {
+    if setting.mode != Direction::Push {
         return Err(NoTheory::PullResidue);
     }
     Ok(1.0 - laws::final_size(contacts_per_spreader(setting)?))

@@ -7,7 +7,8 @@
 
 use super::population::Population;
 use super::rounds::{Chain, MAX_ROUNDS, Row};
-use super::{Clock, Contacts, Forecast, Mode, NoTheory, Setting};
+use super::{Clock, Contacts, Forecast, NoTheory, Setting};
+use crate::report::Direction;
 use std::collections::BTreeMap;
 
 /// With fewer delivered sends per node, the final size varies more between runs than a mean history can show.
@@ -113,7 +114,7 @@ fn roundings(means: [f64; 2]) -> impl Iterator<Item = ([usize; 2], f64)> {
 
 pub(super) fn forecast(setting: &Setting, limit: u32) -> Result<Forecast, NoTheory> {
     let delivered = f64::from(limit) * (1.0 - setting.loss);
-    if setting.mode != Mode::Push || setting.clock != Clock::Rounds || delivered < MIN_DELIVERED_SENDS {
+    if setting.mode != Direction::Push || setting.clock != Clock::Rounds || delivered < MIN_DELIVERED_SENDS {
         return Err(NoTheory::StopRule);
     }
     let fanout = setting.fanout.min(setting.nodes - 1);

@@ -40,7 +40,7 @@ const TRADE_OFFS: &[TradeOff] = &[
 
 impl Reporter<Self> for AntiEntropy {
     fn mechanisms(&self, settings: &Settings) -> Mechanisms {
-        Mechanisms { direction: Direction::of_mode(settings.choice("mode")), ..Mechanisms::new(settings) }
+        Mechanisms { direction: Direction::new(settings, "mode"), ..Mechanisms::new(settings) }
     }
 
     fn captions(&self) -> &'static [Caption] {

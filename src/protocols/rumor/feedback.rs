@@ -3,9 +3,9 @@
 
 use super::{Node, RumorOf, RumorState, Stop, UpdateFeedback};
 use crate::kit::content::Payload;
-use crate::kit::repair::Direction;
 use crate::kit::table::Row;
 use crate::protocol::Context;
+use crate::report::Direction;
 
 impl<V: Payload> RumorOf<V> {
     /// Returns `true` if the stop rule uses feedback from receivers.

@@ -26,7 +26,7 @@ mod spread;
 use crate::fingerprint::Fingerprint;
 use crate::kit::broadcast_queue::retransmit_limit;
 use crate::kit::content::{self, Content, GRACE, Payload, Rule};
-use crate::kit::repair::{self, Direction, Exchange};
+use crate::kit::repair::{self, Exchange};
 use crate::kit::small_list::SmallList;
 use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, UpdateEntry, Updates, VALUE_BYTES, updates_bytes};
 use crate::knob::{Problem, Zero};
@@ -34,6 +34,7 @@ use crate::protocol::{
     Alarm, Context, FastPath, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter,
     Shape, Silence, Start, Update, View, Wire,
 };
+use crate::report::Direction;
 use crate::settings::Settings;
 use crate::time::Duration;
 use serde::{Deserialize, Serialize};

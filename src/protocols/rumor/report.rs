@@ -3,7 +3,7 @@
 use super::{Message, Node, RumorOf, Stop, listing};
 use crate::kit::content::Payload;
 use crate::kit::table::Keys;
-use crate::kit::{cards, repair, writes};
+use crate::kit::{cards, writes};
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{BusiestNode, Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
@@ -56,12 +56,12 @@ impl<V: Payload> RumorOf<V> {
 impl<V: Payload> Reporter<Self> for RumorOf<V> {
     fn mechanisms(&self, settings: &Settings) -> Mechanisms {
         // Under a connection limit, peers refuse requests, and a node may then ask others.
-        let pulls = self.mode != repair::Direction::Push && self.limit == 0;
+        let pulls = self.mode != Direction::Push && self.limit == 0;
         let repair_interval = self.repairing.then_some(self.repair_interval);
         Mechanisms {
-            direction: Direction::of_mode(settings.choice("mode")).with_repair(settings),
+            direction: Direction::new(settings, "mode").with_repair(settings),
             pull_fanout: pulls.then_some(self.fanout),
-            is_push_pull: self.mode == repair::Direction::PushPull,
+            is_push_pull: self.mode == Direction::PushPull,
             stop_rule: (self.stop != Stop::Never)
                 .then_some(StopRule { send_limit: self.send_limit(), repair_interval }),
             ..Mechanisms::new(settings)

@@ -4,9 +4,9 @@
 
 use super::{COLD, HOT, Message, Node, RumorOf, RumorState, Stop, UpdateFeedback};
 use crate::kit::content::Payload;
-use crate::kit::repair::Direction;
 use crate::kit::table::{Keys, Row, UpdateEntry, Updates};
 use crate::protocol::{Context, Means, NodeId, Note, Update};
+use crate::report::Direction;
 
 impl<V: Payload> RumorOf<V> {
     /// Runs one gossip round: contacts `fanout` random peers.

@@ -8,7 +8,8 @@
 use super::lab::{ROUNDS, Run, Sample, all_know, fits, informed, round_by_round, rumor};
 use crate::sampling::only_rows;
 use gossip_workshop::lab::theory;
-use gossip_workshop::lab::theory::{Clock, Mode, Setting, Stop};
+use gossip_workshop::lab::theory::{Clock, Setting, Stop};
+use gossip_workshop::report::Direction;
 
 fn rounds(run: &Run) -> f64 {
     run.round()
@@ -121,7 +122,7 @@ fn push_and_pull_share_one_mean_curve() {
 }
 
 /// Returns the `theory` setting for synchronous rounds with fanout 1, in which 25% of the contacts fail.
-fn lossy(nodes: u32, mode: Mode) -> Setting {
+fn lossy(nodes: u32, mode: Direction) -> Setting {
     let (clock, stop) = (Clock::Rounds, Stop::Never);
     Setting { nodes, mode, fanout: 1, clock, loss: 0.25, latency: 0.0, stop, disturbed: false }
 }
@@ -130,7 +131,7 @@ fn lossy(nodes: u32, mode: Mode) -> Setting {
 #[test]
 #[ignore = "slow"]
 fn push_and_pull_share_one_mean_curve_under_loss() {
-    let exact = theory::predict(&lossy(100, Mode::Push)).expect("push in rounds has a theory").points;
+    let exact = theory::predict(&lossy(100, Direction::Push)).expect("push in rounds has a theory").points;
     let (push, pull) = (curve(1_000, 18, "mode=push loss=25%"), curve(1_000, 18, "mode=pull loss=25%"));
     for round in 0..18 {
         let name = format!("round {}", round + 1);
@@ -145,7 +146,7 @@ fn push_and_pull_share_one_mean_curve_under_loss() {
 #[test]
 #[ignore = "slow"]
 fn rounds_under_loss_match_the_markov_chain() {
-    for (mode, name) in [(Mode::Push, "push"), (Mode::Pull, "pull"), (Mode::PushPull, "push-pull")] {
+    for (mode, name) in [(Direction::Push, "push"), (Direction::Pull, "pull"), (Direction::PushPull, "push-pull")] {
         for (nodes, runs) in only_rows(&[0], [(100, 1_000), (1_000, 150)]) {
             let exact = theory::completion(&lossy(nodes, mode)).expect("rounds have a theory");
             let found = rounds_to_all(nodes, runs, &format!("mode={name} loss=25%"));

@@ -5,8 +5,8 @@
 use super::super::Rumor;
 use crate::dice::{self, Dice, GAMMA, Purpose, mix, scale};
 use crate::fingerprint::Fingerprint;
-use crate::kit::repair::Direction;
 use crate::protocol::{FastPath, FastPathResult, NodeId, Protocol, RunLimits, Update};
+use crate::report::Direction;
 use crate::settings::Settings;
 use crate::time::Instant;
 

@@ -10,9 +10,9 @@
 use super::super::Rumor;
 use crate::dice::{self, Dice, Purpose};
 use crate::fingerprint::Fingerprint;
-use crate::kit::repair::Direction;
 use crate::latency::Latency;
 use crate::protocol::{FastPath, FastPathResult, MAX_PEERS, NodeId, Protocol, RunLimits, Update};
+use crate::report::Direction;
 use crate::settings::{MAX_NODES, Settings};
 use crate::time::{Duration, Instant};
 
