@@ -4,13 +4,13 @@
 
 use super::args::PlanArgs;
 use crate::explain::{
-    ActionQuestion, Awareness, ClientVerdict, Conclusion, Gap, GapKind, MergedWrites, NodeAnswer, QuestionAction,
-    QuestionKind, QuestionOutcome, QuestionSide, QuestionState, StepId, StoreClient, StoreWrite, Waiting,
+    ActionQuestion, Awareness, Conclusion, Gap, GapKind, MergedWrites, NodeAnswer, QuestionAction, QuestionKind,
+    QuestionOutcome, QuestionSide, QuestionState, StepId, StoreClient, StoreWrite, Waiting,
 };
 use crate::lab::Plan;
 use crate::protocol::NodeId;
 use crate::registry::{Registry, SetupError};
-use crate::report::{Estimate, Reason};
+use crate::report::{Estimate, Reason, RequestStatus};
 use crate::settings::Setup;
 use crate::time::Instant;
 use serde::Serialize;
@@ -50,7 +50,7 @@ pub struct QuestionJson<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     leaderless: &'a [u32],
     sides: &'a [QuestionSide],
-    client: Option<ClientVerdict>,
+    client: Option<RequestStatus>,
     /// A counter's value, once the live nodes agree on it.
     #[serde(skip_serializing_if = "Option::is_none")]
     counter: Option<i32>,
@@ -458,13 +458,13 @@ fn awaited(waiting: Waiting) -> &'static str {
 fn client(client: &StoreClient) -> String {
     let list = |items: &[String]| if items.is_empty() { "nothing".into() } else { items.join(", ") };
     let verdict = match client.verdict {
-        ClientVerdict::Waiting => "had no answer yet".into(),
-        ClientVerdict::Acknowledged => "was acknowledged".into(),
-        ClientVerdict::Fresh if !client.overlapping.is_empty() => {
+        RequestStatus::Waiting => "had no answer yet".into(),
+        RequestStatus::Acknowledged => "was acknowledged".into(),
+        RequestStatus::Fresh if !client.overlapping.is_empty() => {
             format!("was fresh: it returned {}. It overlapped {}", list(&client.values), writes(&client.overlapping))
         }
-        ClientVerdict::Fresh => format!("was fresh: it returned {}", list(&client.values)),
-        ClientVerdict::Stale => {
+        RequestStatus::Fresh => format!("was fresh: it returned {}", list(&client.values)),
+        RequestStatus::Stale => {
             let mut text = format!("was stale: it returned {}", list(&client.values));
             if !client.missing.is_empty() {
                 text += &format!(" and missed {}", list(&client.missing));
@@ -474,7 +474,7 @@ fn client(client: &StoreClient) -> String {
             }
             if client.is_resurrected { text + ", but came back when siblings were merged" } else { text }
         }
-        ClientVerdict::Failed => "failed".into(),
+        RequestStatus::Failed => "failed".into(),
     };
     format!("The {} at node {} {verdict}.", if client.is_write { "write" } else { "read" }, client.node)
 }

@@ -2,12 +2,11 @@
 
 use super::answer::{because, merged, missing_path, writes};
 use crate::explain::{
-    ClientVerdict, LossCause, NodeRole, NodeSet, QuestionAction as Action, QuestionKind as Kind, QuestionOutcome,
-    RefusalCause, StoreClient, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult,
-    Takeover, Waiting,
+    LossCause, NodeRole, NodeSet, QuestionAction as Action, QuestionKind as Kind, QuestionOutcome, RefusalCause,
+    StoreClient, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult, Takeover, Waiting,
 };
 use crate::protocol::NodeId;
-use crate::report::Reason;
+use crate::report::{Reason, RequestStatus};
 use crate::sim::command::view::CommandView as Command;
 use serde_json::Value;
 
@@ -343,14 +342,14 @@ fn obstacle(count: &StoryCount) -> String {
 fn verdict(client: &StoreClient) -> String {
     let list = |items: &[String]| if items.is_empty() { "nothing".into() } else { items.join(", ") };
     match client.verdict {
-        ClientVerdict::Waiting => "no answer yet".into(),
-        ClientVerdict::Acknowledged => "acknowledged".into(),
-        ClientVerdict::Failed => format!("failed {}", duration(client.at, client.answered_at.unwrap_or(client.at))),
-        ClientVerdict::Fresh => format!("got {}", list(&client.values)),
-        ClientVerdict::Stale if client.missing.is_empty() => {
+        RequestStatus::Waiting => "no answer yet".into(),
+        RequestStatus::Acknowledged => "acknowledged".into(),
+        RequestStatus::Failed => format!("failed {}", duration(client.at, client.answered_at.unwrap_or(client.at))),
+        RequestStatus::Fresh => format!("got {}", list(&client.values)),
+        RequestStatus::Stale if client.missing.is_empty() => {
             format!("got {}; stale, {} had been removed", list(&client.values), list(&client.removed))
         }
-        ClientVerdict::Stale => format!("got {}; stale, without {}", list(&client.values), list(&client.missing)),
+        RequestStatus::Stale => format!("got {}; stale, without {}", list(&client.values), list(&client.missing)),
     }
 }
 

@@ -53,8 +53,8 @@ pub use narrative::{
 };
 pub(crate) use narrative::{PausedReplay, Replayer};
 pub use output::{
-    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, JoinCommit,
-    Lookup, LookupMessage, MergedWrite, MergedWrites, MessageCount, Mistakes, Newcomer, NodeAnswer, OutageCause,
+    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, Gap, GapKind, JoinCommit, Lookup,
+    LookupMessage, MergedWrite, MergedWrites, MessageCount, Mistakes, Newcomer, NodeAnswer, OutageCause,
     QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions,
     Relapse, Reply, RollingProgress, Rule, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreRing,
     StoreView, StoreWrite, Trigger, UnusedLink, Waiting,

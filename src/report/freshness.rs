@@ -2,9 +2,12 @@
 
 use super::{ClientRequest, RequestLog};
 use crate::time::{Duration, Instant};
+use serde::Serialize;
 
-/// The outcome of a client's request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The status of a client's request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClientVerdict"))]
+#[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum RequestStatus {
     /// The request has no reply yet.

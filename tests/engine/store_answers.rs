@@ -1,10 +1,10 @@
 //! Questions about data stores: whether a read is fresh, which replicas have a write, and whether each side of a
 //! partition can read and write.
 
-use ClientVerdict::{Acknowledged, Failed, Fresh, Stale};
-use gossip_workshop::explain::{ActionQuestion, ClientVerdict, StoreClient, Waiting};
+use RequestStatus::{Acknowledged, Failed, Fresh, Stale};
+use gossip_workshop::explain::{ActionQuestion, StoreClient, Waiting};
 use gossip_workshop::registry;
-use gossip_workshop::report::Reason;
+use gossip_workshop::report::{Reason, RequestStatus};
 use gossip_workshop::sim::scenario::{self, VERSION};
 use gossip_workshop::time::Instant;
 

@@ -3,12 +3,10 @@
 use crate::explain::model::evaluation::{Convergence, Evaluation};
 use crate::explain::model::goal::Write;
 use crate::explain::model::sides::Sides;
-use crate::explain::output::{
-    ClientVerdict, NodeAnswer, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Waiting,
-};
+use crate::explain::output::{NodeAnswer, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Waiting};
 use crate::kit::shop::{ITEMS, LUNCH};
 use crate::protocol::NodeId;
-use crate::report::{ClientRequest, Holding, Reason, RequestStatus, Status, Version};
+use crate::report::{ClientRequest, Holding, Reason, Status, Version};
 use crate::sim::query::predicates::{replica_lists, replicas};
 use crate::sim::query::{Truth, World};
 use crate::time::{Duration, micros};
@@ -232,13 +230,7 @@ pub(crate) fn client(world: &dyn World, index: usize) -> StoreClient {
         node: request.node,
         at: micros(request.began),
         is_write: request.written.is_some(),
-        verdict: match log.status(index) {
-            RequestStatus::Waiting => ClientVerdict::Waiting,
-            RequestStatus::Acknowledged => ClientVerdict::Acknowledged,
-            RequestStatus::Fresh => ClientVerdict::Fresh,
-            RequestStatus::Stale => ClientVerdict::Stale,
-            RequestStatus::Failed => ClientVerdict::Failed,
-        },
+        verdict: log.status(index),
         answered_at: end(request).map(micros),
         values: items(request.written.or(request.answer.map(|(_, read)| read)).unwrap_or_default()),
         missing: items_of(&additions),

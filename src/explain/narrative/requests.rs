@@ -3,9 +3,9 @@
 use super::incident::{Incident, IncidentKind};
 use super::outline::Draft;
 use super::{NarrativeInput, NarrativeStepId as Id, client_of};
-use crate::explain::output::{ClientVerdict, QuestionAction, StoreClient};
+use crate::explain::output::{QuestionAction, StoreClient};
 use crate::protocol::{NodeId, Shape};
-use crate::report::Count;
+use crate::report::{Count, RequestStatus};
 use crate::time::micros;
 use std::collections::BTreeSet;
 
@@ -93,7 +93,7 @@ impl NarrativeInput<'_> {
         // A coordinator reports only its latest request's tally, so the tally of an overlapped request can be
         // incomplete.
         let is_broken_off = quorum.is_none()
-            && matches!(client.verdict, ClientVerdict::Acknowledged | ClientVerdict::Fresh | ClientVerdict::Stale);
+            && matches!(client.verdict, RequestStatus::Acknowledged | RequestStatus::Fresh | RequestStatus::Stale);
         let reply = client.answered_at.map(|at| {
             let counted = if is_broken_off { Vec::new() } else { growth() };
             let mut draft = Draft::at(Id::Replied, at, client.node).counting(counted);
@@ -109,7 +109,7 @@ impl NarrativeInput<'_> {
         if let Some(draft) = &mut asked {
             // Without a tally, the node is still looking for a coordinator.
             draft.step.needed = last.map_or(0, |(_, tally)| tally.needed);
-            draft.incidents.extend(growth().into_iter().filter(|_| client.verdict == ClientVerdict::Waiting));
+            draft.incidents.extend(growth().into_iter().filter(|_| client.verdict == RequestStatus::Waiting));
         }
         let quorum = quorum.map(|(last, _)| Draft::of(Id::Quorum, last).counting(growth()));
         let is_read_done = |tally: &Count| client.is_write && tally.id == REPLIES && tally.is_complete();

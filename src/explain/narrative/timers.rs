@@ -3,10 +3,11 @@
 use super::outline::Draft;
 use super::replay_monitor::ReplayMonitor;
 use super::{NarrativeArrow, NarrativeInput, NarrativeStepId as Id, NarrativeTimer, client_of};
-use crate::explain::output::{ClientVerdict, QuestionKind, Trigger};
+use crate::explain::output::{QuestionKind, Trigger};
 use crate::explain::timers::RunningTimer;
 use crate::observe::event::Kind;
 use crate::protocol::NodeId;
+use crate::report::RequestStatus;
 use crate::sim::query::World;
 use crate::time::{Duration, micros};
 
@@ -92,7 +93,7 @@ impl NarrativeInput<'_> {
         let mut timers = self.timers.to_vec();
         if self.question.kind == QuestionKind::Replicas {
             let verdict = client_of(self.question).map(|client| client.verdict);
-            timers.retain(|_| matches!(verdict, Some(ClientVerdict::Waiting | ClientVerdict::Failed)));
+            timers.retain(|_| matches!(verdict, Some(RequestStatus::Waiting | RequestStatus::Failed)));
             // Find the node that the client contacted, because other nodes' timeouts belong to other requests.
             let entry = client_of(self.question).map(|client| client.node);
             let has_part = |node| {

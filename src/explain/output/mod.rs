@@ -16,7 +16,7 @@ pub use operations::{Lookup, LookupMessage, RollingProgress};
 pub use rule::Rule;
 
 use crate::protocol::NodeId;
-use crate::report::{Reason, Services, Unavailability};
+use crate::report::{Reason, RequestStatus, Services, Unavailability};
 use serde::Serialize;
 
 /// The cluster's progress after the latest actions. See the [module documentation](super) for the terms.
@@ -463,7 +463,7 @@ pub struct StoreClient {
     /// Whether the request is a write or a removal, rather than a read.
     pub is_write: bool,
     /// The status of the request.
-    pub verdict: ClientVerdict,
+    pub verdict: RequestStatus,
     /// The `[reachable, needed]` replica counts, if the request failed because its node reaches too few replicas.
     pub shortfall: Option<[u32; 2]>,
     /// When the request succeeded or failed.
@@ -478,18 +478,4 @@ pub struct StoreClient {
     pub overlapping: Vec<StoreWrite>,
     /// Whether the read saw the removal of the `removed` items, but they came back when siblings were merged.
     pub is_resurrected: bool,
-}
-
-/// The status of a client's request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-#[allow(missing_docs)]
-pub enum ClientVerdict {
-    Waiting,
-    Acknowledged,
-    Fresh,
-    Stale,
-    Failed,
 }

@@ -3,11 +3,11 @@
 use super::{begin, latest, micros, report};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::explain::{
-    ActionQuestion, ClientVerdict, NodeAnswer, QuestionKind as Kind, QuestionOutcome, QuestionState, StepId, Waiting,
+    ActionQuestion, NodeAnswer, QuestionKind as Kind, QuestionOutcome, QuestionState, StepId, Waiting,
 };
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
-use gossip_workshop::report::Reason;
+use gossip_workshop::report::{Reason, RequestStatus};
 
 fn run_for(seconds: f64, scenario: &str) -> Box<dyn Engine> {
     let mut run = begin(&format!("nodes 6; protocol {scenario}"));
@@ -214,7 +214,7 @@ fn a_read_is_checked_against_the_latest_write() {
     let client = store.client.as_ref().unwrap();
     assert_eq!(
         (client.verdict, client.values.concat(), client.missing.concat()),
-        (ClientVerdict::Stale, "curry".into(), "bread".into())
+        (RequestStatus::Stale, "curry".into(), "bread".into())
     );
     assert!(store.copies.iter().flat_map(|copy| &copy.hints).any(|hint| hint.owner == NodeId::new(1)));
 
@@ -227,11 +227,11 @@ fn a_later_action_keeps_the_value_and_result_of_a_request() {
     let removal = at(90.0, "dynamo; at 1s put 2 item tea; at 2s isolate 1; at 25s take 2 item tea; at 30s heal");
     assert_eq!((removal.value.as_deref(), removal.is_removal, removal.yes), (Some("tea"), true, 3));
     for (scenario, verdict) in [
-        ("cassandra; at 1s isolate 1; at 1.1s put 1 item tea; at 1.5s heal", ClientVerdict::Acknowledged),
-        ("dynamo; at 1s put 1 item tea; at 2s freeze 2; at 3s get 2; at 5s thaw 2", ClientVerdict::Fresh),
+        ("cassandra; at 1s isolate 1; at 1.1s put 1 item tea; at 1.5s heal", RequestStatus::Acknowledged),
+        ("dynamo; at 1s put 1 item tea; at 2s freeze 2; at 3s get 2; at 5s thaw 2", RequestStatus::Fresh),
         (
             "cassandra; at 1s freeze 1; at 2s put 1 item tea; at 3s put 2 item soup; at 4s thaw 1",
-            ClientVerdict::Acknowledged,
+            RequestStatus::Acknowledged,
         ),
     ] {
         let question = at(30.0, scenario);
@@ -259,7 +259,7 @@ fn a_side_can_read_and_write_if_its_requests_succeed() {
                 let question = at(seconds, &scenario);
                 let side = &question.sides[usize::from(question.side_of[node - 1])];
                 let has_failed =
-                    question.store.as_ref().unwrap().client.as_ref().unwrap().verdict == ClientVerdict::Failed;
+                    question.store.as_ref().unwrap().client.as_ref().unwrap().verdict == RequestStatus::Failed;
                 assert_eq!(if is_write { side.can_write } else { side.can_read }, Some(!has_failed), "{scenario}");
             }
         }

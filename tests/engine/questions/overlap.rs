@@ -2,10 +2,9 @@
 
 use super::{begin, latest, micros, report};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::explain::{
-    ActionQuestion, ClientVerdict, NarrativeStep, NarrativeStepId, QuestionKind as Kind, QuestionState,
-};
+use gossip_workshop::explain::{ActionQuestion, NarrativeStep, NarrativeStepId, QuestionKind as Kind, QuestionState};
 use gossip_workshop::protocol::{Belief, NodeId};
+use gossip_workshop::report::RequestStatus;
 
 const THREE_KILLS: &str = "swim; nodes 12; at 1s kill 3; at 2s kill 7; at 3s kill 10";
 
@@ -141,7 +140,7 @@ fn a_read_names_the_writes_that_it_overlaps() {
     for (time, expected) in [("5.001s", &["rice"][..]), ("9s", &[])] {
         let scenario = format!("dynamo; at 1s put 1 item tea; at 5s put 1 item rice; at {time} get 2");
         let client = at(20.0, &scenario).store.unwrap().client.unwrap();
-        assert_eq!(client.verdict, ClientVerdict::Fresh);
+        assert_eq!(client.verdict, RequestStatus::Fresh);
         assert_eq!(Vec::from_iter(client.overlapping.iter().filter_map(|write| write.value.as_deref())), expected);
     }
 }

@@ -6,11 +6,11 @@ use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::frame::bits;
 use gossip_workshop::explain::{
-    ClientVerdict, NodeSet, QuestionAction, QuestionKind, Story, StoryCount, StoryEnding, StoryEvent, StoryLine,
-    StoryResult, Takeover,
+    NodeSet, QuestionAction, QuestionKind, Story, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult, Takeover,
 };
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry::Registry;
+use gossip_workshop::report::RequestStatus;
 use gossip_workshop::time::{Duration, Instant};
 
 const NODES: u32 = 6;
@@ -215,7 +215,7 @@ fn check_line(played: &Played, line: &StoryLine) {
         }
         Some(StoryResult::Requests { clients, .. }) => {
             for client in clients {
-                assert_ne!(client.verdict, ClientVerdict::Waiting);
+                assert_ne!(client.verdict, RequestStatus::Waiting);
                 let is_own = |event: &Event| event.node == client.node;
                 assert!(played.has_event(client.answered_at.unwrap(), &["said", "down"], is_own), "{line:?}");
             }

@@ -3,8 +3,9 @@
 use super::cluster::Cluster;
 use super::{Verdict, verdict};
 use crate::questions::micros;
-use gossip_workshop::explain::{ActionQuestion, ClientVerdict};
+use gossip_workshop::explain::ActionQuestion;
 use gossip_workshop::kit::shop::ITEMS;
+use gossip_workshop::report::RequestStatus;
 use gossip_workshop::time::{Duration, Instant};
 
 /// The opening words of the success and failure replies of Dynamo, Cassandra and Riak.
@@ -99,11 +100,11 @@ impl Clients {
         let read = self.requests.iter().find(|request| request.sent == micros(client.at))?;
         let is_stale = if cluster.has_command("take") { is_stale_cart } else { is_stale_register };
         let expected = match &read.success {
-            None if read.is_waiting => ClientVerdict::Waiting,
-            None => ClientVerdict::Failed,
+            None if read.is_waiting => RequestStatus::Waiting,
+            None => RequestStatus::Failed,
             Some((at, reply)) => {
                 let writes: Vec<_> = self.requests.iter().filter(|one| one.verb != "get" && one.sent <= *at).collect();
-                if is_stale(&writes, read, reply) { ClientVerdict::Stale } else { ClientVerdict::Fresh }
+                if is_stale(&writes, read, reply) { RequestStatus::Stale } else { RequestStatus::Fresh }
             }
         };
         verdict(client.verdict == expected, || format!("{:?}, but the client finds it {expected:?}", client.verdict))
