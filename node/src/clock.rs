@@ -1,7 +1,7 @@
 //! The process's clock, and its source of RNG seeds.
 
 use gossip_workshop::dice;
-use gossip_workshop::host::Times;
+use gossip_workshop::report::Clocks;
 use gossip_workshop::time::Instant;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -18,9 +18,9 @@ impl Clock {
         Self { begun: std::time::Instant::now(), since: since.as_micros() as u64 }
     }
 
-    pub fn now(&self) -> Times {
+    pub fn now(&self) -> Clocks {
         let steady = self.begun.elapsed().as_micros() as u64;
-        Times { steady: Instant::from_micros(steady), wall: Instant::from_micros(self.since + steady) }
+        Clocks { steady: Instant::from_micros(steady), wall: Instant::from_micros(self.since + steady) }
     }
 }
 

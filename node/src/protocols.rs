@@ -29,9 +29,9 @@ pub const PROTOCOLS: &[Entry] = &[
 mod tests {
     use super::*;
     use gossip_workshop::dice::{Dice, Purpose};
-    use gossip_workshop::host::Times;
     use gossip_workshop::host::erased::{HostEffect, Member};
     use gossip_workshop::protocol::{NodeId, Order, Start};
+    use gossip_workshop::report::Clocks;
     use gossip_workshop::settings::Setup;
     use gossip_workshop::time::Instant;
     use std::collections::BTreeMap;
@@ -74,7 +74,7 @@ mod tests {
         let (mut said, mut taken) = (Vec::<Vec<u8>>::new(), 0);
         let now = |step: usize| {
             let at = Instant::from_micros(1_000 + step as u64 * 20_000);
-            Times { wall: at, steady: at }
+            Clocks { wall: at, steady: at }
         };
         cluster.iter_mut().for_each(|member| member.start(now(0), Start::First));
         for step in 0..MESSAGES {

@@ -1,9 +1,9 @@
 //! JavaScript bindings for a real node that runs on a student's phone.
 
 use super::{from_js, instant, refusal, to_js};
-use crate::host::Times;
 use crate::host::relayed::Relayed;
 use crate::knob::Problem;
+use crate::report::Clocks;
 use wasm_bindgen::prelude::*;
 
 /// A real node on a phone. `wall_us` is microseconds since the Unix epoch, and `steady_us` is monotonic microseconds.
@@ -22,13 +22,13 @@ impl Phone {
         };
         let rng_seed = getrandom::u64().map_err(rng_error)?;
         let mut node = Relayed::new(&from_js(setup)?, me, rng_seed).map_err(|problems| to_js(&problems))?;
-        node.start(times(wall_us, steady_us), door);
+        node.start(clocks(wall_us, steady_us), door);
         Ok(Self { node })
     }
 
     /// Handles a line from the relay, and fires the timers that are due. Pass an empty line to only fire timers.
     pub fn hear(&mut self, line: &str, wall_us: f64, steady_us: f64) {
-        self.node.receive(times(wall_us, steady_us), line);
+        self.node.receive(clocks(wall_us, steady_us), line);
     }
 
     /// Takes the lines that the node has produced for the relay since the last call.
@@ -47,6 +47,6 @@ impl Phone {
     }
 }
 
-fn times(wall_us: f64, steady_us: f64) -> Times {
-    Times { wall: instant(wall_us), steady: instant(steady_us) }
+fn clocks(wall_us: f64, steady_us: f64) -> Clocks {
+    Clocks { wall: instant(wall_us), steady: instant(steady_us) }
 }

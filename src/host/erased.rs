@@ -1,9 +1,10 @@
 //! A type-erased node of any [`Portable`] protocol, which runs outside the simulator and exchanges messages as bytes.
 
-use crate::host::{Host, Times};
+use crate::host::Host;
 use crate::knob::Problem;
 use crate::protocol::{Belief, DeliveryResult, Effect, Info, NodeId, Note, Order, Portable, Start, Update, View, Wire};
 use crate::registry::{Problems, prepare};
+use crate::report::Clocks;
 use crate::settings::{ABSENT, Settings, Setup};
 use crate::sim::transit::StreamTerms;
 use std::rc::Rc;
@@ -54,24 +55,24 @@ pub trait Member {
     /// Returns an independent clone of the node.
     fn copy(&self) -> Box<dyn Member>;
     /// Runs the protocol's start handler.
-    fn start(&mut self, now: Times, how: Start);
+    fn start(&mut self, now: Clocks, how: Start);
     /// Decodes and delivers a message, and returns whether it was useful, redundant or refused.
     ///
     /// Returns `None`, and changes nothing, if `bytes` is not a valid message for this cluster.
-    fn receive(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<DeliveryResult>;
+    fn receive(&mut self, now: Clocks, from: NodeId, bytes: &[u8]) -> Option<DeliveryResult>;
     /// Delivers updates that a third-party node sent as JSON. Returns `None` if the protocol cannot accept them, or if
     /// they are invalid.
-    fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<DeliveryResult>;
+    fn listen(&mut self, now: Clocks, from: NodeId, updates: Vec<Update>) -> Option<DeliveryResult>;
     /// Replaces the topology with a full mesh of the first `nodes` nodes. Call this when more nodes have joined.
     fn meet(&mut self, nodes: u32);
     /// Restores the node's write counter after a restart, given that peer `from` has seen `writes` writes from it.
-    fn recall(&mut self, now: Times, from: NodeId, writes: u32);
+    fn recall(&mut self, now: Clocks, from: NodeId, writes: u32);
     /// Tells the node that its connection to `to` was refused.
-    fn refused(&mut self, now: Times, to: NodeId);
+    fn refused(&mut self, now: Clocks, to: NodeId);
     /// Validates and executes a user's command.
-    fn order(&mut self, now: Times, order: Order<'_>) -> Result<(), Problem>;
+    fn order(&mut self, now: Clocks, order: Order<'_>) -> Result<(), Problem>;
     /// Fires the timers that are due.
-    fn wake(&mut self, now: Times);
+    fn wake(&mut self, now: Clocks);
     /// Returns when to call [`wake`](Self::wake) next, in microseconds on the monotonic clock.
     fn due(&self) -> Option<u64>;
     /// Takes the node's pending outputs, in order.
@@ -107,17 +108,17 @@ impl<P: Portable> Member for ErasedHost<P> {
         Box::new(self.clone())
     }
 
-    fn start(&mut self, now: Times, how: Start) {
+    fn start(&mut self, now: Clocks, how: Start) {
         self.host.start(now, how);
     }
 
-    fn receive(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<DeliveryResult> {
+    fn receive(&mut self, now: Clocks, from: NodeId, bytes: &[u8]) -> Option<DeliveryResult> {
         let message: P::Message = postcard::from_bytes(bytes).ok()?;
         let is_plausible = self.host.protocol().is_plausible(&message, self.me, self.nodes);
         is_plausible.then(|| self.host.message(now, from, &message))
     }
 
-    fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<DeliveryResult> {
+    fn listen(&mut self, now: Clocks, from: NodeId, updates: Vec<Update>) -> Option<DeliveryResult> {
         let message = self.host.protocol().foreign_gossip(updates)?;
         let is_plausible = self.host.protocol().is_plausible(&message, self.me, self.nodes);
         is_plausible.then(|| self.host.message(now, from, &message))
@@ -127,19 +128,19 @@ impl<P: Portable> Member for ErasedHost<P> {
         self.host.meet(nodes.min(self.nodes));
     }
 
-    fn recall(&mut self, now: Times, from: NodeId, writes: u32) {
+    fn recall(&mut self, now: Clocks, from: NodeId, writes: u32) {
         self.host.recall(now, from, writes);
     }
 
-    fn refused(&mut self, now: Times, to: NodeId) {
+    fn refused(&mut self, now: Clocks, to: NodeId) {
         self.host.refused(now, to);
     }
 
-    fn order(&mut self, now: Times, order: Order<'_>) -> Result<(), Problem> {
+    fn order(&mut self, now: Clocks, order: Order<'_>) -> Result<(), Problem> {
         self.host.order(now, order)
     }
 
-    fn wake(&mut self, now: Times) {
+    fn wake(&mut self, now: Clocks) {
         self.host.wake(now);
     }
 

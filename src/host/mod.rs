@@ -19,21 +19,13 @@ use crate::protocol::{
     Belief, Context, DeliveryResult, Effect, NodeId, Note, Order, Portable, Protocol, Request, Start, Update, View,
     expand_repeated_sends,
 };
+use crate::report::Clocks;
 use crate::settings::Settings;
 use crate::sim::clock::Clock;
 use crate::time::Instant;
 use crate::topology::{Shape, Topology};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-
-/// The current time on a node's two clocks.
-#[derive(Clone, Copy, Debug)]
-pub struct Times {
-    /// The wall-clock time since the Unix epoch.
-    pub wall: Instant,
-    /// The monotonic time since the process started. It must start near zero, as protocols store deadlines in few bits.
-    pub steady: Instant,
-}
 
 /// A driver for one node that runs outside the simulator. A clone is an independent copy of the node's state.
 #[derive(Clone)]
@@ -79,22 +71,22 @@ impl<P: Protocol> Host<P> {
     }
 
     /// Runs the protocol's start handler.
-    pub fn start(&mut self, now: Times, how: Start) {
+    pub fn start(&mut self, now: Clocks, how: Start) {
         self.run(now, true, |protocol, node, ctx| protocol.start(node, ctx, how));
     }
 
     /// Delivers a message, and returns whether it was useful, redundant or refused.
-    pub fn message(&mut self, now: Times, from: NodeId, message: &P::Message) -> DeliveryResult {
+    pub fn message(&mut self, now: Clocks, from: NodeId, message: &P::Message) -> DeliveryResult {
         self.run(now, false, |protocol, node, ctx| protocol.message(node, ctx, from, message))
     }
 
     /// Tells the node that its connection to `to` was refused.
-    pub fn refused(&mut self, now: Times, to: NodeId) {
+    pub fn refused(&mut self, now: Clocks, to: NodeId) {
         self.run(now, false, |protocol, node, ctx| protocol.refused(node, ctx, to));
     }
 
     /// Validates and executes a user's command.
-    pub fn order(&mut self, now: Times, order: Order<'_>) -> Result<(), Problem> {
+    pub fn order(&mut self, now: Clocks, order: Order<'_>) -> Result<(), Problem> {
         if let Order::Do(Request { deed, .. }) = order
             && !self.protocol.info().deeds.iter().any(|own| own.name == deed)
         {
@@ -116,7 +108,7 @@ impl<P: Protocol> Host<P> {
     }
 
     /// Fires the timers that are due.
-    pub fn wake(&mut self, now: Times) {
+    pub fn wake(&mut self, now: Clocks) {
         while let Some(first) = self.timers.first_entry().filter(|first| first.key().0 <= now.steady) {
             let timer = first.remove();
             self.run(now, false, |protocol, node, ctx| protocol.timer(node, ctx, timer));
@@ -155,7 +147,7 @@ impl<P: Protocol> Host<P> {
 
     fn run(
         &mut self,
-        now: Times,
+        now: Clocks,
         starting: bool,
         handler: impl FnOnce(&P, &mut P::Node, &mut Context<'_, P>),
     ) -> DeliveryResult {
@@ -203,7 +195,7 @@ impl<P: Protocol> Host<P> {
 
 impl<P: Portable> Host<P> {
     /// Restores the node's write counter after a restart, given that peer `from` has seen `writes` writes from it.
-    pub fn recall(&mut self, now: Times, from: NodeId, writes: u32) {
+    pub fn recall(&mut self, now: Clocks, from: NodeId, writes: u32) {
         let own = Update { subject: self.me, version: writes };
         match self.protocol.telling(vec![own]) {
             Some(message) => _ = self.message(now, from, &message),

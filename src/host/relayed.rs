@@ -15,7 +15,6 @@
 //!             fails line 3: there is no …           the node's program has crashed
 //! ```
 
-use crate::host::Times;
 use crate::host::erased::{Entry, HostEffect, Member};
 use crate::protocol::{Belief, NodeId, Note, Order, Start};
 #[cfg(feature = "python")]
@@ -23,6 +22,7 @@ use crate::protocols::program::Program;
 use crate::protocols::recorded::report;
 use crate::protocols::swim::Swim;
 use crate::registry::Problems;
+use crate::report::Clocks;
 use crate::settings::Setup;
 use crate::sim::transit::StreamTerms;
 
@@ -53,13 +53,13 @@ impl Relayed {
     }
 
     /// Starts the node. `contact` is the seed node to join through, or 0 for none.
-    pub fn start(&mut self, now: Times, contact: u32) {
+    pub fn start(&mut self, now: Clocks, contact: u32) {
         self.node.start(now, if contact == 0 { Start::Recovered } else { Start::Joining(NodeId::new(contact)) });
         self.flush_outputs(report::does);
     }
 
     /// Handles a line from the relay, ignoring it if it is invalid. Then fires the timers that are due.
-    pub fn receive(&mut self, now: Times, line: &str) {
+    pub fn receive(&mut self, now: Clocks, line: &str) {
         match line.split_once(' ').unwrap_or((line, "")) {
             // Both protocols that phones run (SWIM and Python programs) accept writes, so the result can be ignored.
             ("write", _) => _ = self.node.order(now, Order::Inject),
@@ -72,7 +72,7 @@ impl Relayed {
         self.flush_outputs(report::does);
     }
 
-    fn receive_message(&mut self, now: Times, from: &str, letter: &str) -> Option<()> {
+    fn receive_message(&mut self, now: Clocks, from: &str, letter: &str) -> Option<()> {
         let (sent, bytes) = letter.split_once(' ')?;
         let (from, sent): (u32, u64) = (from.parse().ok()?, sent.parse().ok()?);
         let effect = self.node.receive(now, NodeId::new(from), &from_hex(bytes)?)?;

@@ -100,9 +100,9 @@ impl Estimate {
 /// The time on a node's own clocks.
 #[derive(Clone, Copy, Debug)]
 pub struct Clocks {
-    /// The wall clock, which can be set.
+    /// The wall clock, which can be set. On a real node, it counts from the Unix epoch.
     pub wall: Instant,
-    /// The monotonic clock.
+    /// The monotonic clock. It must start near zero, as protocols store deadlines in few bits.
     pub steady: Instant,
 }
 

@@ -1,8 +1,8 @@
 //! One participant in a class: a phone, or a node that runs in this process.
 
 use crate::http::ServerEvent;
-use gossip_workshop::host::Times;
 use gossip_workshop::host::relayed::Relayed;
+use gossip_workshop::report::Clocks;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -74,7 +74,7 @@ impl Participant {
     }
 
     /// Delivers a line to this participant. Drops it if the phone's queue is full or the participant is not connected.
-    pub fn hear(&mut self, now: Times, line: &str) {
+    pub fn hear(&mut self, now: Clocks, line: &str) {
         match &mut self.transport {
             Transport::Phone(phone) => _ = phone.try_send(ServerEvent::message(line)),
             // Untrusted input may make the node panic. Treat that as a crash of this node alone.
@@ -86,7 +86,7 @@ impl Participant {
     }
 
     /// Runs a local node's timers, if any are due.
-    pub fn fire_timers(&mut self, now: Times) {
+    pub fn fire_timers(&mut self, now: Clocks) {
         if matches!(&self.transport, Transport::Here(node) if node.due().is_some_and(|due| due <= now.steady.micros()))
         {
             self.hear(now, "");
@@ -94,7 +94,7 @@ impl Participant {
     }
 
     /// Charges `line` against the rate limit. Returns whether it is allowed.
-    pub fn may_say(&mut self, now: Times, line: &str) -> bool {
+    pub fn may_say(&mut self, now: Clocks, line: &str) -> bool {
         let (left, counted) = self.budget;
         let (now, price) = (now.steady.micros(), LINE + line.len() as f64);
         let left = BURST.min(left + BYTES * (now - counted) as f64 / 1e6);

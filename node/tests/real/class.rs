@@ -2,8 +2,8 @@
 
 use crate::cluster::until;
 use crate::ports::free_ports;
-use gossip_workshop::host::Times;
 use gossip_workshop::host::relayed::Relayed;
+use gossip_workshop::report::Clocks;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::time::Instant;
 use serde_json::{Value, json};
@@ -140,7 +140,7 @@ fn live(lines: &Receiver<String>, regard: &Mutex<Value>, has_news: &AtomicBool, 
     let begun = std::time::Instant::now();
     let now = || {
         let at = Instant::from_micros(begun.elapsed().as_micros() as u64);
-        Times { wall: at, steady: at }
+        Clocks { wall: at, steady: at }
     };
     let hello: Value = serde_json::from_str(&lines.recv().expect("a hello")).expect("JSON");
     let number = |name: &str| hello[name].as_u64().expect("a number") as u32;

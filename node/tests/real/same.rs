@@ -1,7 +1,7 @@
 //! With the same seed and no latency, nodes run by a `Host` end in exactly the same state as the simulator's nodes.
 
 use gossip_workshop::fingerprint::Fingerprint;
-use gossip_workshop::host::{Host, Times};
+use gossip_workshop::host::Host;
 use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Effect, NodeId, Order, Protocol, Start};
 use gossip_workshop::protocols::anti_entropy::AntiEntropy;
@@ -14,6 +14,7 @@ use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::protocols::serf::Serf;
 use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
+use gossip_workshop::report::Clocks;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::Instant;
@@ -33,8 +34,8 @@ struct World<P: Protocol> {
 
 impl<P: Protocol> World<P> {
     /// Runs `act` on one host, and then delivers all resulting messages in the order sent.
-    fn act(&mut self, at: Instant, node: usize, act: impl FnOnce(&mut Host<P>, Times)) {
-        let now = Times { wall: at, steady: at };
+    fn act(&mut self, at: Instant, node: usize, act: impl FnOnce(&mut Host<P>, Clocks)) {
+        let now = Clocks { wall: at, steady: at };
         act(&mut self.hosts[node], now);
         self.collect(node);
         while let Some((from, to, message)) = self.in_flight.pop_front() {
@@ -83,7 +84,7 @@ fn compare<P: Protocol>() {
 
     let host = |node| Host::<P>::new(&settings, NodeId::new(node), seed).expect("a host");
     let mut world = World { hosts: (1..=NODES).map(host).collect(), in_flight: VecDeque::new(), sent: 0 };
-    let zero = Times { wall: Instant::ZERO, steady: Instant::ZERO };
+    let zero = Clocks { wall: Instant::ZERO, steady: Instant::ZERO };
     world.hosts.iter_mut().for_each(|host| host.start(zero, Start::First));
     (0..world.hosts.len()).for_each(|node| world.act(Instant::ZERO, node, |_, _| {}));
     world.advance(WRITES);
