@@ -1,9 +1,8 @@
 //! JavaScript bindings for the lab: unrecorded runs over many seeds, their statistics, and theoretical predictions.
 
-use super::replies::Cell;
 use super::{from_js, problems, refusal, registry, to_js};
 use crate::knob::Problem;
-use crate::lab::grid::{self, Axis};
+use crate::lab::grid::{self, Axis, Cell};
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::lab::what_if::Measured;
@@ -31,11 +30,13 @@ struct Varied {
 #[wasm_bindgen]
 pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
     let setup = from_js(setup)?;
-    let cells = grid::cells(&setup, &read_axes(axes)?).into_iter().map(|grid::Cell { mut setup, chosen }| {
-        setup.topology = setup.knobs.remove("topology").unwrap_or(setup.topology);
-        Cell { setup, chosen }
-    });
-    Ok(to_js(&cells.collect::<Vec<_>>()))
+    let mut cells = grid::cells(&setup, &read_axes(axes)?);
+    for Cell { setup, .. } in &mut cells {
+        if let Some(topology) = setup.knobs.remove("topology") {
+            setup.topology = topology;
+        }
+    }
+    Ok(to_js(&cells))
 }
 
 /// Like `cells`, under the classroom preset, which fills the settings that `setup` and `axes` leave unset. Commands are
@@ -43,8 +44,7 @@ pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
 #[wasm_bindgen]
 pub fn experiment(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
     let cells = registry().experiment(&from_js(setup)?, &read_axes(axes)?).map_err(|error| to_js(&error.problems))?;
-    let cells = cells.into_iter().map(|grid::Cell { setup, chosen }| Cell { setup, chosen });
-    Ok(to_js(&cells.collect::<Vec<_>>()))
+    Ok(to_js(&cells))
 }
 
 fn read_axes(axes: JsValue) -> Result<Vec<Axis>, JsValue> {

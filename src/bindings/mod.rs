@@ -12,6 +12,7 @@ mod grade;
 mod lab;
 mod panic;
 mod phone;
+#[cfg(feature = "advise")]
 mod replies;
 mod reports;
 #[cfg(feature = "python")]

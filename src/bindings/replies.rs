@@ -1,22 +1,11 @@
 //! Result types that only JavaScript receives. They have their own module so that a native test can generate their
 //! TypeScript declarations.
 
-#[cfg(feature = "advise")]
 use crate::advise::{Basis, Findings, STUDY_METRICS, Stage, reading::Line};
 use crate::settings::Setup;
 use serde::Serialize;
 
-/// One combination of the values of a sweep.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Cell {
-    pub setup: Setup,
-    /// The name of each swept setting, with its value in this combination.
-    pub chosen: Vec<(String, String)>,
-}
-
 /// A parsed product configuration, with the findings of its simulations so far.
-#[cfg(feature = "advise")]
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Understood {

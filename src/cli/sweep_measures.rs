@@ -248,23 +248,19 @@ fn cause(result: Measured, scope: &Scope) -> String {
 /// Writes one row per combination and measure, byte for byte as the page's Lab saves them.
 fn write_csv(reports: &[Report<'_>], out: &mut impl Write) -> Result<(), Failure> {
     let mut rows = csv::Writer::from_writer(out);
-    let names = setting_columns(reports[0].cell).map(|(name, _)| name.as_str());
+    let names = reports[0].cell.settings().map(|(name, _)| name.as_str());
     let heading = ["protocol", "nodes"].into_iter().chain(names).map(String::from);
     rows.write_record(heading.chain(statistics::csv_heading()))?;
     for &Report { cell, ref measures, runs, ref medians_in_rounds, .. } in reports {
         for ((measure, summary), &median_rounds) in measures.0.iter().zip(medians_in_rounds) {
             let mut row = vec![cell.setup.protocol.clone(), cell.setup.nodes.clone()];
-            row.extend(setting_columns(cell).map(|(_, value)| value.clone()));
+            row.extend(cell.settings().map(|(_, value)| value.clone()));
             let (name, unit) = (&id(measure), &id(measure.unit()));
             row.extend(CsvRow { name, summary: summary.as_ref(), runs, unit, median_rounds }.cells(as_in_javascript));
             rows.write_record(row)?;
         }
     }
     Ok(rows.flush()?)
-}
-
-fn setting_columns(cell: &Cell) -> impl Iterator<Item = &(String, String)> {
-    cell.chosen.iter().filter(|(name, _)| name != "nodes")
 }
 
 /// Formats a finite number like JavaScript's `String`, which uses an exponent for very small and very large ones.

@@ -1,6 +1,7 @@
 //! The parameter grid of a sweep: several values per setting, and every combination of them.
 
 use crate::settings::Setup;
+use serde::Serialize;
 
 /// One dimension of the grid: a setting or `nodes`, and the values to try.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,7 +13,8 @@ pub struct Axis {
 }
 
 /// One combination of values in the grid.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cell {
     /// The base setup with this combination applied.
     pub setup: Setup,
@@ -43,6 +45,11 @@ pub fn cells(base: &Setup, axes: &[Axis]) -> Vec<Cell> {
 }
 
 impl Cell {
+    /// Returns the chosen names and values, except for `nodes`, which has a column of its own in every table.
+    pub fn settings(&self) -> impl Iterator<Item = &(String, String)> + Clone {
+        self.chosen.iter().filter(|(name, _)| name != "nodes")
+    }
+
     fn with(&self, name: &str, value: &str) -> Self {
         let mut cell = self.clone();
         match name {

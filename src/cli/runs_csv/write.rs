@@ -120,7 +120,7 @@ impl<'a> RunsFile<'a> {
     }
 
     fn header(&self, rows: &mut Writer<impl Write>) -> csv::Result<()> {
-        let knobs = knobs(&self.cells[0]).map(|(name, _)| name.as_str());
+        let knobs = self.cells[0].settings().map(|(name, _)| name.as_str());
         let names = Vec::from_iter(METRICS.iter().map(|metric| metric.name));
         let (early, late) = names.split_at(EARLY_METRICS);
         let metrics = early.iter().copied().chain(ERROR.into_iter().filter(|_| self.has_program));
@@ -138,7 +138,7 @@ impl<'a> RunsFile<'a> {
         let Self { sweep, cells, first_seed, .. } = self;
         let SeedResult { seed, outcome } = *result;
         let run = cell as u64 * (sweep.runs / cells.len() as u64) + (u64::from(seed) - first_seed) + 1;
-        let values: Vec<_> = knobs(&cells[cell]).map(|(_, value)| value).collect();
+        let values: Vec<_> = cells[cell].settings().map(|(_, value)| value).collect();
         let setup = Setup { seed: seed.to_string(), ..cells[cell].setup.clone() };
         let measured = outcome.values.map(|value| value.map(|value| value.to_string()));
         let (early, late) = measured.split_at(EARLY_METRICS);
@@ -172,10 +172,6 @@ pub fn check_replaceable(path: &Path) -> Result<(), Problem> {
 
 fn is_regular_file(path: &Path) -> bool {
     path.is_file() && !STREAMS.iter().any(|stream| path.starts_with(stream))
-}
-
-fn knobs(cell: &Cell) -> impl Iterator<Item = &(String, String)> {
-    cell.chosen.iter().filter(|(name, _)| name != "nodes")
 }
 
 /// Formats a scenario on one line, with semicolons between statements. A scenario with a program keeps its line breaks.
