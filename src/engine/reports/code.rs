@@ -135,7 +135,7 @@ impl Position<'_> {
     fn horizon(&self) -> Instant {
         let rounds = (LOOKBACK_NODE_ROUNDS / self.settings.nodes).clamp(MIN_LOOKBACK_ROUNDS, MAX_LOOKBACK_ROUNDS);
         let lookback = sim::interval(self.settings) * u64::from(rounds);
-        Instant::from_micros(self.now.micros().saturating_sub(lookback.micros()))
+        self.now - lookback
     }
 }
 
@@ -214,9 +214,8 @@ fn view(listing: &Listing, latest: Option<&Highlight>, countdown: Option<&Countd
             Some(LineValue::timer(NodeId::NOBODY, latest.at, due?))
         });
         let value = match (line.show, visit(index)) {
-            (Show::Countdown, _) if !lit => countdown.map(|Countdown { subject, ends, longest }| {
-                LineValue::timer(*subject, Instant::from_micros(ends.micros().saturating_sub(longest.micros())), *ends)
-            }),
+            (Show::Countdown, _) if !lit => countdown
+                .map(|Countdown { subject, ends, longest }| LineValue::timer(*subject, *ends - *longest, *ends)),
             (Show::Elapsed, Some(own)) => visit(header).map(|start| {
                 LineValue::new("elapsed", Vec::new(), Vec::new(), &[own.at.since(start.at).micros() as f64])
             }),

@@ -1,7 +1,7 @@
 //! The contents of past messages, recovered by replay.
 
 use super::cards::{Index, finish, full_state, mark_changes, set_status};
-use super::{Query, Reports, earlier};
+use super::{Query, Reports};
 use crate::knob::Problem;
 use crate::observe::{Fate, Flight};
 use crate::protocol::{Belief, NodeId};
@@ -129,7 +129,7 @@ impl Reports<'_> {
         matches: &dyn Fn(Sent) -> bool,
         visit: &mut dyn FnMut(&dyn World, Sent, Card),
     ) {
-        let mut world = self.past.rewind(earlier(since, Duration::from_micros(1)));
+        let mut world = self.past.rewind(since - Duration::from_micros(1));
         world.capture_sends();
         loop {
             let events = world.advance(until, 1);

@@ -1,7 +1,7 @@
 //! Gauges: one quantity over time, with its threshold.
 
 use super::sampler::{Sampler, Source};
-use super::{Query, Reports, earlier, find};
+use super::{Query, Reports, find};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::report::Detector;
@@ -189,7 +189,7 @@ impl Reports<'_> {
                 && world.has_node(observer)
                 && let Some(countdown) = world.countdowns(observer).iter().find(|one| one.subject == subject)
             {
-                world = self.past.rewind(earlier(since, countdown.longest));
+                world = self.past.rewind(since - countdown.longest);
             }
             Sampler::new(source, period, world)
         });

@@ -1,6 +1,6 @@
 //! The messages that carried the watched update during the latest round. Times are in microseconds.
 
-use super::{Reports, earlier};
+use super::Reports;
 use crate::observe::{Fate, Flight};
 use crate::protocol::NodeId;
 use serde::Serialize;
@@ -35,7 +35,7 @@ impl Reports<'_> {
         let Some(interval) = world.mechanisms().gossip_interval else { return Vec::new() };
         let Some(spread) = world.recorder().watched_spread() else { return Vec::new() };
         let Some(tally) = world.tally().of(spread.update) else { return Vec::new() };
-        let since = earlier(world.now(), interval);
+        let since = world.now() - interval;
         // Before the write, `carries` referred to the previous update.
         let is_wanted = |flight: &&Flight| flight.carries() && flight.sent > tally.written_at && flight.arrives > since;
         let mut messages = Vec::new();

@@ -1,6 +1,6 @@
 //! The load on a central server, and the queues of limited links. Times are in microseconds.
 
-use super::{Reports, earlier};
+use super::Reports;
 use crate::observe::{Fate, Flight};
 use crate::protocol::{Belief, NodeId, Shape};
 use crate::sim::query::World;
@@ -132,7 +132,7 @@ fn request_rate(world: &dyn World, hub: NodeId) -> Option<f64> {
     if !world.is_up(hub) {
         return Some(0.0);
     }
-    let since = earlier(world.now(), world.interval());
+    let since = world.now() - world.interval();
     let flights = || world.recorder().flights(Instant::ZERO);
     let reaches_back = flights().next().is_some_and(|oldest| oldest.sent <= since);
     if !reaches_back && (flights().count() as u64) < world.tally().sent {

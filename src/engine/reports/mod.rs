@@ -215,7 +215,7 @@ impl<'a> Reports<'a> {
     fn recent(&self, rounds: u64) -> Instant {
         let (now, round) = (self.present.now(), self.present.interval().micros());
         let affordable = now.micros().saturating_mul(REPLAY_EVENTS) / self.present.tally().events.max(1);
-        earlier(now, Duration::from_micros(affordable.max(4 * round).min(rounds * round)))
+        now - Duration::from_micros(affordable.max(4 * round).min(rounds * round))
     }
 
     fn check(&self, query: &Query) -> Result<(), Problem> {
@@ -244,8 +244,4 @@ fn find(available: &[ReportInfo], name: &str) -> Result<ReportInfo, Problem> {
         let names: Vec<_> = available.iter().map(|info| info.name).collect();
         Problem::new("name", format!("This run has no report “{name}”. Choose one of: {}.", names.join(", ")))
     })
-}
-
-fn earlier(at: Instant, by: Duration) -> Instant {
-    Instant::from_micros(at.micros().saturating_sub(by.micros()))
 }

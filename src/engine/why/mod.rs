@@ -92,7 +92,7 @@ impl Why {
                 self.until = change.map_or(self.until, |change| change.at);
                 self.start
             }
-            None if chain.needs_past && can_widen => before(self.start, self.until.since(self.start).max(LEAD) * 2),
+            None if chain.needs_past && can_widen => self.start - self.until.since(self.start).max(LEAD) * 2,
             None => {
                 return Some(Explanation {
                     claim: self.claim.clone(),
@@ -122,20 +122,16 @@ fn window(engine: &dyn Engine, claim: &Claim) -> Result<(Instant, Instant), Prob
             let is_settled = never_stopped && !claim.stale && matches!(claim.belief, Some(Belief::Dead | Belief::Left));
             let until = last.filter(|_| is_settled).unwrap_or(now);
             let accused = recorder.accusations().cases().get(&subject).map(|case| case.at);
-            (before(accused.filter(|at| until.since(*at) < RECENT).unwrap_or(until), LEAD), until)
+            (accused.filter(|at| until.since(*at) < RECENT).unwrap_or(until) - LEAD, until)
         }
         About::Value(_) => match tally.of(claim.update) {
             Some(entry) if never_stopped && !claim.stale => (entry.written_at, entry.last.max(entry.written_at)),
             Some(entry) => (entry.written_at, now),
-            None => (before(now, LEAD), now),
+            None => (now - LEAD, now),
         },
         About::State(ref key) => {
             let differed = past.last_when(&|state| row(state, claim.node, key) != claim.value);
             (differed.unwrap_or(Instant::ZERO), now)
         }
     })
-}
-
-fn before(at: Instant, length: Duration) -> Instant {
-    Instant::from_micros(at.micros().saturating_sub(length.micros()))
 }

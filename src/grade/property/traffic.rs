@@ -35,7 +35,7 @@ pub fn too_many_bytes(run: &Run, limit: u64) -> Option<Violation> {
 }
 
 pub fn large_messages(run: &Run, period: Duration, limit: u64) -> Option<Violation> {
-    let (monitor, since) = (run.monitor(), Instant::from_micros(run.now().micros().saturating_sub(period.micros())));
+    let (monitor, since) = (run.monitor(), run.now() - period);
     let recent = monitor.sent_since(since);
     let mean = recent.iter().map(|sent| u64::from(sent.payload)).sum::<u64>().checked_div(recent.len() as u64)?;
     let (from, to) = (time(since), time(run.now()));
@@ -57,7 +57,7 @@ pub fn oversized_message(run: &Run, limit: u64) -> Option<Violation> {
 }
 
 pub fn late_message(run: &Run, period: Duration) -> Option<Violation> {
-    let deadline = Instant::from_micros(run.now().micros().saturating_sub(period.micros()));
+    let deadline = run.now() - period;
     let message @ Sent { at, from, to, .. } = *run.monitor().sent.iter().find(|sent| sent.at >= deadline)?;
     let says = format!(
         "At {}, node {from} sent a message to node {to}; the nodes must be silent from {} on.",

@@ -146,5 +146,5 @@ impl Drawn<'_> {
 
 fn silence_start(requirement: &Requirement) -> Instant {
     let Property::SilentFor(period) = requirement.property else { return requirement.until };
-    Instant::from_micros(requirement.from.micros().saturating_sub(period.micros()))
+    requirement.from - period
 }

@@ -177,7 +177,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn run_time(&self, node: NodeId, steady: Instant) -> Instant {
         let Some(machines) = &self.machines else { return steady };
         let ago = machines.real(node, machines.steady(node, self.now).since(steady));
-        Instant::from_micros(self.now.micros().saturating_sub(ago.micros()))
+        self.now - ago
     }
 
     /// Builds the record of a request that `node` has not handled. Returns `None` if the command is not a read or a

@@ -8,7 +8,7 @@ mod log;
 pub use comparison::{ComparisonResult, Held, StateComparison, WriteStamp};
 pub(in crate::engine) use log::KeptLog;
 
-use super::{Reports, earlier};
+use super::Reports;
 use crate::observe::Fate;
 use crate::protocol::NodeId;
 use crate::report::ExchangeContent;
@@ -165,6 +165,6 @@ impl Reports<'_> {
     fn lead_in(&self, at: Instant) -> Instant {
         let flights = self.present.recorder().flights(Instant::ZERO);
         let slowest = flights.map(|flight| flight.arrives.since(flight.sent)).max().unwrap_or_default();
-        earlier(at, slowest * MAX_MESSAGES)
+        at - slowest * MAX_MESSAGES
     }
 }
