@@ -1,4 +1,4 @@
-//! Text from outside: decoding input files, suggesting a name for a typo, and making user text safe to print.
+//! Text from and for users: decoding input files, suggesting a name for a typo, plurals, and safe printing.
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark, and [normalizes](normalize) the result.
 ///
@@ -44,6 +44,11 @@ pub fn text_cell(text: &str) -> String {
 pub fn nearest<'a>(given: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let scored = names.into_iter().map(|name| (strsim::levenshtein(given, name), name));
     scored.min().filter(|(distance, name)| *distance <= 1 + name.len() / 2).map(|(_, name)| name)
+}
+
+/// Formats a count with its noun in the singular or plural, such as "1 run" or "2 runs".
+pub(crate) fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 #[cfg(test)]

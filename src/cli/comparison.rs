@@ -2,7 +2,7 @@
 
 use super::console::Crashes;
 use super::relevant::{amount, index, unit};
-use super::report::{Described, counted};
+use super::report::Described;
 use super::runs_csv::Outcomes;
 use super::statistics::{Summaries, UNFINISHED_RULE};
 use super::table;
@@ -12,6 +12,7 @@ use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::registry::Registry;
 use crate::settings::Setup;
+use crate::text::counted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// One combination and its runs.

@@ -2,7 +2,7 @@
 
 use super::console::{self, ProgramError};
 use super::output::{diagnostic, note, write_json};
-use super::report::{counted, digest};
+use super::report::digest;
 use super::world::World;
 use super::{Failure, progress};
 use crate::knob::Problem;
@@ -12,6 +12,7 @@ use crate::registry::{Registry, SetupError};
 use crate::settings::Setup;
 use crate::sim::query::Until;
 use crate::sim::scenario;
+use crate::text::counted;
 use crate::time::Instant;
 use clap::{Args, value_parser};
 use serde::Serialize;

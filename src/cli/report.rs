@@ -146,11 +146,6 @@ pub fn scoped_to_injects(setup: &Setup, reason: &'static str) -> &'static str {
     }
 }
 
-/// Formats a count with its noun in the singular or plural, such as "1 run" or "2 runs".
-pub fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
 /// Describes why a run ended.
 pub fn ending(ending: Ending) -> &'static str {
     match ending {

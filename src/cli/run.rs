@@ -6,7 +6,7 @@ use super::console::{self, ProgramError};
 use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{
-    ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, marked, stuck_reason, why_ended,
+    ByName, CAP_FOOTNOTE, Described, checked_reason, delays_in, digest, marked, stuck_reason, why_ended,
 };
 use super::time_series::TimeSeries;
 use super::{Failure, table};
@@ -16,6 +16,7 @@ use crate::lab::{Digest, Outcome};
 use crate::registry::Registry;
 use crate::settings::Setup;
 use crate::sim::query::Ending;
+use crate::text::counted;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::Write;

@@ -1,11 +1,11 @@
 //! The statistics of a sweep, and their columns in tables and in CSV.
 
-use super::report::counted;
 use super::runs_csv::SeedResult;
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::registry::Registry;
 use crate::settings::Setup;
+use crate::text::counted;
 use std::collections::BTreeSet;
 
 /// The column headings of a table of statistics.

@@ -2,7 +2,7 @@
 
 use super::args::Sweep;
 use super::output::{diagnostic, note, write_json};
-use super::report::{ByName, Described, counted};
+use super::report::{ByName, Described};
 use super::statistics::{self, CsvRow, HEADING, UNFINISHED_RULE};
 use super::sweep::all_cores;
 use super::what_if::{first_crash, id};
@@ -15,6 +15,7 @@ use crate::registry::{Registry, SetupError};
 use crate::report::Measure;
 use crate::settings::Setup;
 use crate::sim::clock::Clock;
+use crate::text::counted;
 use crate::time::{Duration, parse_duration};
 use clap::Args;
 use serde::Serialize;

@@ -143,13 +143,7 @@ impl Protocol for AntiEntropy {
     }
 
     fn wire(&self, message: &Self::Message) -> Wire {
-        Wire {
-            kind: message.kind(),
-            payload: self.replicas.exchange.bytes(message),
-            tells: !message.updates().is_empty(),
-            opens: message.opens(),
-            stream: false,
-        }
+        self.replicas.wire(message)
     }
 
     fn corrupted(&self, message: &Self::Message) -> Option<Self::Message> {

@@ -177,13 +177,7 @@ impl Protocol for Mail {
                 let payload = HEADER_BYTES + updates_bytes(1, self.value_bytes) + entry.payload.bytes();
                 Wire { kind: repair::MESSAGES.len() as u8, payload, tells: true, opens: true, stream: false }
             }
-            Message::Repair(message) => Wire {
-                kind: message.kind(),
-                payload: self.replicas.exchange.bytes(message),
-                tells: !message.updates().is_empty(),
-                opens: message.opens(),
-                stream: false,
-            },
+            Message::Repair(message) => self.replicas.wire(message),
         }
     }
 

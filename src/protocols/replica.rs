@@ -9,7 +9,7 @@ use crate::kit::repair::{self, Exchange};
 use crate::kit::table::{Keys, Row, Table, UpdateEntry};
 use crate::kit::writes;
 use crate::knob::Problem;
-use crate::protocol::{Context, Known, Means, NodeId, Note, Order, Protocol, Update, View};
+use crate::protocol::{Context, Known, Means, NodeId, Note, Order, Protocol, Update, View, Wire};
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 
@@ -106,6 +106,17 @@ impl Replicas {
         marks::exchange(ctx, message, answer.as_ref());
         self.receive(replica, ctx, message.updates(), (from, Means::Repair), purge);
         answer
+    }
+
+    /// Describes an anti-entropy message for the network. The protocol's kinds must begin with [`repair::MESSAGES`].
+    pub fn wire(&self, message: &repair::Message<Content>) -> Wire {
+        Wire {
+            kind: message.kind(),
+            payload: self.exchange.bytes(message),
+            tells: !message.updates().is_empty(),
+            opens: message.opens(),
+            stream: false,
+        }
     }
 
     /// Removes tombstones that are older than the grace period.

@@ -98,15 +98,20 @@ pub(crate) fn is_about_network(action: Action) -> bool {
     matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal)
 }
 
+/// Returns whether a new action changes what an earlier one did to the same processes, or to the network.
+pub(crate) fn undoes(new: &QuestionSpec, old: &QuestionSpec) -> bool {
+    let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
+    is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
+        || is_about_network(new.action) && is_about_network(old.action)
+}
+
 /// Returns whether a new question supersedes an old one, because it asks the same or undoes the old one's action.
 pub(crate) fn ends(new: &QuestionSpec, old: &QuestionSpec) -> bool {
-    let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
     // A spreading update must stay on display after a second kill, so the second kill replaces the first.
     new.interrupts && old.action == Action::Kill
         || new.goal.replaces(&old.goal)
-        || is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
+        || undoes(new, old)
         || new.action != Action::Heal
             && is_about_network(new.action)
             && matches!(old.goal, Goal::Back(_) | Goal::Members)
-        || is_about_network(new.action) && is_about_network(old.action)
 }

@@ -3,7 +3,7 @@
 use super::action::ExecutedCommand;
 use super::lines::Lines;
 use super::{StoryContext, StoryCount, StoryEnding, StoryEvent, StoryResult, Takeover, count};
-use crate::explain::action::spec::{QuestionSpec, is_about_network, is_about_process, is_repair, is_update};
+use crate::explain::action::spec::{QuestionSpec, is_about_process, is_repair, is_update, undoes};
 use crate::explain::check::merge;
 use crate::explain::model::goal::Goal;
 use crate::explain::output::QuestionAction as Action;
@@ -266,13 +266,6 @@ fn adds_to(world: &dyn World, new: &QuestionSpec, old: &QuestionSpec) -> bool {
     let Goal::Updates(updates) = &new.goal else { return false };
     // A writer that has lost its data reuses the version, so both writes look like the same update.
     new.goal != old.goal && merge::accumulates(world) && !updates.iter().any(|one| world.is_deletion(*one))
-}
-
-/// Returns whether a new action changes what an earlier one did to the same processes, or to the network.
-fn undoes(new: &QuestionSpec, old: &QuestionSpec) -> bool {
-    let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
-    is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
-        || is_about_network(new.action) && is_about_network(old.action)
 }
 
 /// Returns whether a partition began while news of a crash, leave or return was spreading. From then on, the partition

@@ -7,6 +7,7 @@ mod rows;
 use super::{Shape, node_names};
 use crate::knob::Problem;
 use crate::text;
+use crate::text::counted;
 use columns::Columns;
 use rows::{Row, Table};
 use serde::Serialize;
@@ -126,10 +127,6 @@ fn unescaped(field: &str) -> String {
 /// Quotes a field for use in a message to the user, and cuts it to 40 characters.
 fn quoted(field: &str) -> String {
     format!("“{:.40}”", unescaped(field))
-}
-
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 fn has_only_digits_and(field: &str, others: &str) -> bool {
