@@ -2,6 +2,7 @@
 
 use super::Value;
 use crate::knob::Problem;
+use crate::report::DEFAULT_KEY;
 
 /// The items that clients can store. A set of items is a bit mask over this list.
 pub const ITEMS: [&str; 16] = [
@@ -9,14 +10,11 @@ pub const ITEMS: [&str; 16] = [
     "coffee", "cake", "nuts", "soap",
 ];
 
-/// The default key, used when a command names none.
-pub const LUNCH: &str = crate::report::DEFAULT_KEY;
-
 /// Parses a command's arguments, and returns the item's index in [`ITEMS`], if one is given, and the key.
 ///
 /// The arguments come in pairs, as in `item pizza cart lunch`. `under` is the keyword that precedes the key.
 pub fn read<'a>(words: &'a [String], under: &str) -> Result<(Option<usize>, &'a str), Problem> {
-    let (mut item, mut key) = (None, LUNCH);
+    let (mut item, mut key) = (None, DEFAULT_KEY);
     for pair in words.chunks(2) {
         match pair {
             [word, name] if word == under => key = name,

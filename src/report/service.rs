@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The key that a request uses if it specifies none.
+/// The key that a request uses if it specifies none. The simulator's sample updates are all about lunch.
 pub(crate) const DEFAULT_KEY: &str = "lunch";
 
 /// Whether a cluster can serve its clients.

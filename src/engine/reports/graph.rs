@@ -1,9 +1,9 @@
 //! Graphs: vertices and edges, with the kind of layout that suits them.
 
-use super::{LUNCH, Query, Reports, find};
+use super::{Query, Reports, find};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
-use crate::report::{Card, Status};
+use crate::report::{Card, DEFAULT_KEY, Status};
 use crate::sim::query::{Truth, World};
 use crate::time::Instant;
 use serde::Serialize;
@@ -179,7 +179,7 @@ impl Reports<'_> {
         self.check(query)?;
         let keys = self.keys();
         let info = find(&self.graphs(&keys), &query.name)?;
-        let key = query.key.as_ref().or(keys.first()).map_or(LUNCH, String::as_str);
+        let key = query.key.as_ref().or(keys.first()).map_or(DEFAULT_KEY, String::as_str);
         let since = self.since(query);
         let graph = match info.name {
             "broadcast" => self.broadcast(query.nodes(), since),

@@ -37,10 +37,9 @@ pub use progress::NodeProgress;
 pub use spreading::Spreading;
 
 use crate::explain::{PausedReplay, Replayer};
-use crate::kit::shop::LUNCH;
 use crate::knob::Problem;
 use crate::protocol::{NodeId, Protocol};
-use crate::report::{Caption, Detector};
+use crate::report::{Caption, DEFAULT_KEY, Detector};
 use crate::sim::command::view::CommandView;
 use crate::sim::history::History;
 use crate::sim::query::{Ending, Until, World};
@@ -177,7 +176,7 @@ impl<'a> Reports<'a> {
 
     fn graphs(&self, keys: &[String]) -> Vec<ReportInfo> {
         let (world, node) = (self.present, self.present.first_running());
-        let key = keys.first().map_or(LUNCH, String::as_str);
+        let key = keys.first().map_or(DEFAULT_KEY, String::as_str);
         let has_ring = world.placement(node, key).is_some();
         let has_clocks = world.nodes().any(|node| world.copies(node, key).iter().any(|row| !row.clock.is_empty()));
         let has_merkle = world.settings().nodes > 1 && world.merkle(node, node, key).is_some();
@@ -198,8 +197,8 @@ impl<'a> Reports<'a> {
     fn keys(&self) -> Vec<String> {
         let mut keys = Vec::new();
         for key in self.present.nodes().flat_map(|node| self.present.keys(node)) {
-            let rank = (key != LUNCH, &key);
-            if let Err(index) = keys.binary_search_by(|other: &String| (other != LUNCH, other).cmp(&rank)) {
+            let rank = (key != DEFAULT_KEY, &key);
+            if let Err(index) = keys.binary_search_by(|other: &String| (other != DEFAULT_KEY, other).cmp(&rank)) {
                 keys.insert(index, key);
                 keys.truncate(MAX_KEYS);
             }

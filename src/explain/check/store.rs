@@ -4,9 +4,9 @@ use crate::explain::model::evaluation::{Convergence, Evaluation};
 use crate::explain::model::goal::Write;
 use crate::explain::model::sides::Sides;
 use crate::explain::output::{NodeAnswer, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Waiting};
-use crate::kit::shop::{ITEMS, LUNCH};
+use crate::kit::shop::ITEMS;
 use crate::protocol::NodeId;
-use crate::report::{ClientRequest, Holding, Reason, Status, Version};
+use crate::report::{ClientRequest, DEFAULT_KEY, Holding, Reason, Status, Version};
 use crate::sim::query::predicates::{replica_lists, replicas};
 use crate::sim::query::{Truth, World};
 use crate::time::{Duration, micros};
@@ -172,7 +172,7 @@ fn items(set: u32) -> Vec<String> {
 pub(crate) fn current_key(world: &dyn World) -> Option<String> {
     world.clients()?;
     let latest = world.request_count().checked_sub(1);
-    Some(latest.map_or(LUNCH.into(), |index| world.request(index).key.to_string()))
+    Some(latest.map_or(DEFAULT_KEY.into(), |index| world.request(index).key.to_string()))
 }
 
 fn copy(world: &dyn World, node: NodeId, key: &str) -> StoreCopy {

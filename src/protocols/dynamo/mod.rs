@@ -44,7 +44,7 @@ use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range,
     Reporter, Ring, Start, TopologyUse, Update, View, Wire,
 };
-use crate::report::{Fact, RequestLog};
+use crate::report::{DEFAULT_KEY, Fact, RequestLog};
 use crate::settings::Settings;
 use crate::time::Duration;
 use failure_detection::Awaited;
@@ -319,9 +319,8 @@ impl Protocol for Dynamo {
     }
 
     fn group(&self, node: &Node) -> usize {
-        let lunch = shop::LUNCH;
-        match node.hints.iter().any(|(_, cart, _)| **cart == *lunch) {
-            _ if node.carts.get(lunch).is_some() => 0,
+        match node.hints.iter().any(|(_, cart, _)| **cart == *DEFAULT_KEY) {
+            _ if node.carts.get(DEFAULT_KEY).is_some() => 0,
             true => 1,
             false => 2,
         }
