@@ -3,7 +3,7 @@
 use gossip_workshop::host::erased::Entry;
 use gossip_workshop::protocols::anti_entropy::AntiEntropy;
 use gossip_workshop::protocols::central::Central;
-use gossip_workshop::protocols::heartbeat::Heartbeat;
+use gossip_workshop::protocols::heartbeat::AllToAllHeartbeats;
 use gossip_workshop::protocols::mail::Mail;
 use gossip_workshop::protocols::program::Program;
 use gossip_workshop::protocols::push_sum::PushSum;
@@ -19,7 +19,7 @@ pub const PROTOCOLS: &[Entry] = &[
     Entry::of::<Mail>(),
     Entry::of::<Central>(),
     Entry::of::<PushSum>(),
-    Entry::of::<Heartbeat>(),
+    Entry::of::<AllToAllHeartbeats>(),
     Entry::of::<Swim>(),
     Entry::of::<Serf>(),
     Entry::of::<Program>(),

@@ -257,7 +257,8 @@ fn tool(input: &Input, matcher: &Matcher) -> Option<Tool> {
 }
 
 fn not_final(tool: Tool, signature: &Signature) -> String {
-    signature.live.map_or(tool.warning().to_string(), |live| fill(messages::OR_LIVE, &[tool.warning(), live]))
+    let warning = tool.warning();
+    signature.live_config_source.map_or(warning.to_string(), |source| fill(messages::OR_LIVE, &[warning, source]))
 }
 
 fn unsupported(candidate: &Candidate) -> Option<String> {

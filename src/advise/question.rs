@@ -143,7 +143,7 @@ impl Question<'_> {
         let mut knobs: Vec<(&str, &'static str, bool)> =
             self.written_keys().into_iter().map(|(key, knob)| (key, knob, false)).collect();
         let settable = product.configurable().map(|(key, knob)| (key, knob, false));
-        let fixed = product.own.iter().map(|own| (own.knob, own.knob, true));
+        let fixed = product.built_in.iter().map(|setting| (setting.knob, setting.knob, true));
         for more in settable.chain(fixed) {
             if knobs.iter().all(|(_, knob, _)| *knob != more.1) {
                 knobs.push(more);

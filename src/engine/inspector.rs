@@ -206,7 +206,7 @@ fn crash_view(crash: &Crash) -> CrashView {
         first: delay(crash.first),
         median: delay(crash.median),
         all: delay(crash.all),
-        lasts: crash.lasts,
+        lasts: crash.is_still_down,
     }
 }
 

@@ -184,7 +184,8 @@ fn is_stuck(world: &dyn World, until: Option<Until>) -> bool {
         goals.extend(updates.map(|update| Goal::Updates(vec![*update])));
     }
     if matches!(until, None | Some(Until::Detected)) && world.census().is_some() {
-        let crashes = world.tally().detection.crashes().iter().filter(|crash| crash.lasts && crash.all.is_none());
+        let crashes =
+            world.tally().detection.crashes().iter().filter(|crash| crash.is_still_down && crash.all.is_none());
         goals.extend(crashes.map(|crash| Goal::Dead(vec![crash.node])));
     }
     let sides = Sides::of(world);

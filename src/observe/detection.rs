@@ -41,7 +41,7 @@ pub struct Crash {
     /// The time until no running node considered the crashed node alive or merely suspect.
     pub all: Option<Duration>,
     /// Whether the node is still down.
-    pub lasts: bool,
+    pub is_still_down: bool,
 }
 
 /// The counters from which the detection times of one [`Crash`] are computed.
@@ -67,7 +67,7 @@ impl Detection {
     /// Returns whether all running nodes have detected every node that is still down. Ignores crashed nodes that no
     /// running node monitors.
     pub fn all_noticed(&self) -> bool {
-        self.relevant().all(|crash| crash.all.is_some() || !crash.lasts || self.is_unwatched(crash.node))
+        self.relevant().all(|crash| crash.all.is_some() || !crash.is_still_down || self.is_unwatched(crash.node))
     }
 
     /// Returns whether `node` has crashed, not all nodes have detected that, and no live node monitors it.
@@ -92,7 +92,7 @@ impl Detection {
     /// Returns the mean of `delay` over all crashes, in seconds, or `None` if it is still unknown for a node that is
     /// down. Ignores nodes that restarted before the delay ended.
     pub(crate) fn mean(&self, delay: fn(&Crash) -> Option<Duration>) -> Option<f64> {
-        let measured = || self.relevant().filter(|crash| crash.lasts || delay(crash).is_some());
+        let measured = || self.relevant().filter(|crash| crash.is_still_down || delay(crash).is_some());
         let sum: f64 = measured().map(|crash| delay(crash).map(Duration::seconds)).sum::<Option<_>>()?;
         Some(measured().count()).filter(|count| *count > 0).map(|count| sum / count as f64)
     }
@@ -119,9 +119,9 @@ impl Detection {
 
     /// Returns the fraction of (running node, crashed node) pairs in which the crash has been detected, or 1 if no node
     /// is down. `up` is the number of running nodes.
-    pub fn noticed(&self, up: u32) -> f64 {
+    pub fn detected_fraction(&self, up: u32) -> f64 {
         let (mut pairs, mut noticed) = (0, 0);
-        for (crash, counts) in self.crashes.iter().zip(&self.counts).filter(|(crash, _)| crash.lasts) {
+        for (crash, counts) in self.crashes.iter().zip(&self.counts).filter(|(crash, _)| crash.is_still_down) {
             pairs += u64::from(up - counts.never_knew.unwrap_or(0).min(up));
             noticed += u64::from(crash.noticed.min(up));
         }
@@ -138,14 +138,14 @@ impl Detection {
     pub fn crashed(&mut self, node: NodeId, at: Instant) {
         self.lasting.resize(self.lasting.len().max(node.index() + 1), None);
         self.lasting[node.index()] = Some(self.crashes.len() as u32);
-        self.crashes.push(Crash { node, at, noticed: 0, first: None, median: None, all: None, lasts: true });
+        self.crashes.push(Crash { node, at, noticed: 0, first: None, median: None, all: None, is_still_down: true });
         self.counts.push(Counts { unaware: 0, never_knew: None, was_known: true, is_watched: true });
     }
 
     /// Records that `node` restarted.
     pub fn returned(&mut self, node: NodeId) {
         if let Some(crash) = self.lasting.get_mut(node.index()).and_then(Option::take) {
-            self.crashes[crash as usize].lasts = false;
+            self.crashes[crash as usize].is_still_down = false;
         }
     }
 
@@ -219,7 +219,7 @@ mod tests {
         assert_eq!(crash.median, Some(Duration::from_secs(3)));
         assert_eq!(crash.all, Some(Duration::from_secs(10)));
         assert_eq!(detection.false_positives, 0);
-        assert_eq!(detection.noticed(4), 1.0);
+        assert_eq!(detection.detected_fraction(4), 1.0);
     }
 
     #[test]

@@ -158,7 +158,7 @@ impl Sample {
             times_heard: (tally.useful + redundant) as f64 / f64::from(nodes),
             bytes: tally.bytes as f64,
             staleness: Staleness::of(tally, now).mean,
-            noticed: tally.detection.noticed(tally.up),
+            noticed: tally.detection.detected_fraction(tally.up),
             false_suspicions: tally.detection.false_suspicions as f64,
             false_positives: tally.detection.false_positives as f64,
             ..Self::default()

@@ -30,7 +30,7 @@ use std::borrow::Cow;
 
 /// The all-to-all heartbeat protocol and its settings.
 #[derive(Clone, Debug)]
-pub struct Heartbeat {
+pub struct AllToAllHeartbeats {
     nodes: u32,
     interval: Duration,
     timeout: Duration,
@@ -70,9 +70,9 @@ const BYTES: u32 = 8;
 /// The maximum cluster size. At this size, all-to-all heartbeats already take millions of messages per interval.
 const MAX_NODES: u32 = 2_000;
 
-type Ctx<'a> = Context<'a, Heartbeat>;
+type Ctx<'a> = Context<'a, AllToAllHeartbeats>;
 
-impl Protocol for Heartbeat {
+impl Protocol for AllToAllHeartbeats {
     const INFO: Info = Info {
         name: "heartbeat",
         label: "All-to-all heartbeats",
@@ -232,7 +232,7 @@ impl Protocol for Heartbeat {
     }
 }
 
-impl Portable for Heartbeat {
+impl Portable for AllToAllHeartbeats {
     fn is_plausible(&self, beat: &Beat, _: NodeId, nodes: u32) -> bool {
         beat.sender.number() <= nodes && beat.written < Update::CORRUPT_BIT
     }

@@ -33,7 +33,7 @@ use std::rc::Rc;
 
 /// The gossiped heartbeat protocol and its settings.
 #[derive(Clone, Debug)]
-pub struct Heartbeats {
+pub struct GossipedHeartbeats {
     nodes: u32,
     interval: Duration,
     detector: Detector,
@@ -89,9 +89,9 @@ const WRITTEN: u32 = 4;
 /// The maximum cluster size. Every message and every node's state grow with the number of members.
 const MAX_NODES: u32 = 2_000;
 
-type Ctx<'a> = Context<'a, Heartbeats>;
+type Ctx<'a> = Context<'a, GossipedHeartbeats>;
 
-impl Protocol for Heartbeats {
+impl Protocol for GossipedHeartbeats {
     const INFO: Info = Info {
         name: "heartbeats",
         label: "Gossiped heartbeats",
@@ -281,7 +281,7 @@ impl Protocol for Heartbeats {
     }
 }
 
-impl Heartbeats {
+impl GossipedHeartbeats {
     /// Declares members dead whose counters have stalled, and forgets dead members after the cleanup wait.
     fn check_timeouts(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for (index, member) in node.members.iter_mut().enumerate() {

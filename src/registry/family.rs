@@ -292,7 +292,7 @@ macro_rules! family_with {
             Mail: mail::Mail,
             Central: central::Central,
             PushSum: push_sum::PushSum,
-            Heartbeats: heartbeats::Heartbeats,
+            GossipedHeartbeats: heartbeats::GossipedHeartbeats,
             Dynamo: dynamo::Dynamo,
             Cassandra: cassandra::Cassandra,
             Riak: riak::Riak,

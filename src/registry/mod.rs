@@ -53,8 +53,8 @@ pub const REGISTRY: &[Entry] = &[
         default_write: Some(push_sum::DEFAULT_WRITE),
         ..Entry::shared_except_trials::<push_sum::PushSum>().with_category(Category::Spread)
     },
-    Entry::of::<heartbeat::Heartbeat>().with_category(Category::Detect),
-    Entry::shared::<heartbeats::Heartbeats>().with_category(Category::Detect),
+    Entry::of::<heartbeat::AllToAllHeartbeats>().with_category(Category::Detect),
+    Entry::shared::<heartbeats::GossipedHeartbeats>().with_category(Category::Detect),
     Entry::of::<swim::Swim>().with_category(Category::Detect).with_default_nodes(6),
     Entry::of::<serf::Serf>().with_category(Category::Detect).with_default_nodes(6),
     Entry::of::<consul::Consul>().with_category(Category::Failover).with_default_nodes(8),

@@ -55,7 +55,7 @@ pub struct Impact {
     pub reason: Option<Reason>,
     /// A value of the setting for which the measure would only show a simplification in the model.
     pub(crate) unmodeled_value: Option<&'static str>,
-    /// See [`Asked::is_hidden`](crate::lab::what_if::Asked::is_hidden).
+    /// See [`MeasureSpec::is_hidden`](crate::lab::what_if::MeasureSpec::is_hidden).
     pub(crate) is_hidden: bool,
 }
 

@@ -3,7 +3,7 @@
 use gossip_workshop::engine::Engine;
 use gossip_workshop::observe::recorder::Recorder;
 use gossip_workshop::protocol::NodeId;
-use gossip_workshop::protocols::heartbeat::Heartbeat;
+use gossip_workshop::protocols::heartbeat::AllToAllHeartbeats;
 use gossip_workshop::registry::{self, prepare};
 use gossip_workshop::sim::{Simulation, scenario};
 use gossip_workshop::time::Instant;
@@ -133,8 +133,8 @@ fn naming_all_nodes_ten_thousand_times_is_naming_them_once() {
 #[test]
 fn checkpoint_size_includes_per_peer_heartbeat_state() {
     let setup = scenario::read("gossip 8; protocol heartbeat; nodes 200").expect("a scenario");
-    let (settings, commands) = prepare::<Heartbeat>(&setup).expect("a run");
-    let simulation = Simulation::<Heartbeat, Recorder>::new(settings, commands).expect("a run");
+    let (settings, commands) = prepare::<AllToAllHeartbeats>(&setup).expect("a run");
+    let simulation = Simulation::<AllToAllHeartbeats, Recorder>::new(settings, commands).expect("a run");
     // A node stores an id, a version and a timestamp for each neighbor.
     assert!(simulation.size() > 200 * 199 * 16, "{} bytes", simulation.size());
 }

@@ -6,7 +6,7 @@ use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Effect, NodeId, Order, Protocol, Start};
 use gossip_workshop::protocols::anti_entropy::AntiEntropy;
 use gossip_workshop::protocols::central::Central;
-use gossip_workshop::protocols::heartbeat::Heartbeat;
+use gossip_workshop::protocols::heartbeat::AllToAllHeartbeats;
 use gossip_workshop::protocols::mail::Mail;
 use gossip_workshop::protocols::program::Program;
 use gossip_workshop::protocols::push_sum::PushSum;
@@ -105,7 +105,7 @@ fn hosts_reach_the_same_state_as_simulated_nodes() {
     compare::<Mail>();
     compare::<Central>();
     compare::<PushSum>();
-    compare::<Heartbeat>();
+    compare::<AllToAllHeartbeats>();
     compare::<Swim>();
     compare::<Serf>();
     compare::<Program>();

@@ -6,7 +6,7 @@
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Key, Product, ignored, own, turns};
+use super::product::{Key, Product, built_in, ignored, sets};
 use super::values::letters;
 use crate::advise::extract::{Entry, Program, Tool, Version};
 use crate::advise::messages::{self, JOINING, NAME, SECRET, UNRELATED, fill};
@@ -43,11 +43,11 @@ const SIGNATURE: Signature = Signature {
 const NO_ADDRESS: &str = "--cluster.listen-address=";
 
 const KEYS: &[Key] = &[
-    turns("--cluster.gossip-interval", "gossip-interval"),
-    turns("--cluster.probe-interval", "probe-interval"),
-    turns("--cluster.probe-timeout", "probe-timeout"),
-    turns("--cluster.pushpull-interval", "push-pull-interval"),
-    turns("--cluster.tcp-timeout", "tcp-timeout"),
+    sets("--cluster.gossip-interval", "gossip-interval"),
+    sets("--cluster.probe-interval", "probe-interval"),
+    sets("--cluster.probe-timeout", "probe-timeout"),
+    sets("--cluster.pushpull-interval", "push-pull-interval"),
+    sets("--cluster.tcp-timeout", "tcp-timeout"),
     ignored("--cluster.advertise-address", NAME),
     ignored("--cluster.allow-insecure-public-advertise-address-discovery", NAME),
     ignored("--cluster.label", NAME),
@@ -70,11 +70,11 @@ pub const SCHEMA: Schema = Schema {
         section: "",
         prefix: "--cluster.",
         keys: KEYS,
-        own: &[
-            own("push-pull-interval", |_| "60s".into()),
-            own("gossip-nodes", |members| (members / 2).max(3).to_string()),
+        built_in: &[
+            built_in("push-pull-interval", |_| "60s".into()),
+            built_in("gossip-nodes", |members| (members / 2).max(3).to_string()),
             // A peer's name is a ULID.
-            own("name-bytes", |_| "26".into()),
+            built_in("name-bytes", |_| "26".into()),
         ],
     },
     signature: &SIGNATURE,

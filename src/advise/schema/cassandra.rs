@@ -5,7 +5,7 @@
 
 use super::identify::{Overrides, Signature};
 use super::matcher::{Dependency, Matcher, Schema};
-use super::product::{Product, ignored, milliseconds, turns};
+use super::product::{Product, ignored, milliseconds, sets};
 use crate::advise::extract::{Program, Version};
 use crate::advise::messages::{self, HEAVY_LOSS, JOINING, NAME, UNRELATED, fill};
 
@@ -70,8 +70,8 @@ pub const SCHEMA: Schema = Schema {
         section: "",
         prefix: "",
         keys: &[
-            turns("num_tokens", "num-tokens"),
-            turns("phi_convict_threshold", "phi-convict-threshold"),
+            sets("num_tokens", "num-tokens"),
+            sets("phi_convict_threshold", "phi-convict-threshold"),
             milliseconds(INITIAL_VALUE, "fd-initial-value"),
             milliseconds(MAX_INTERVAL, "fd-max-interval"),
             milliseconds("-Dcassandra.max_local_pause_in_ms", "max-local-pause"),
@@ -94,7 +94,7 @@ pub const SCHEMA: Schema = Schema {
             ignored("internode_tcp_user_timeout", HEAVY_LOSS),
             ignored("internode_tcp_user_timeout_in_ms", HEAVY_LOSS),
         ],
-        own: &[],
+        built_in: &[],
     },
     signature: &SIGNATURE,
     version: "5.0.9",

@@ -5,7 +5,7 @@
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Key, Product, own, turns};
+use super::product::{Key, Product, built_in, sets};
 use super::values::letters;
 use crate::advise::extract::{Input, Pattern, Program, Version};
 use crate::advise::messages::{self, fill};
@@ -28,18 +28,18 @@ const SIGNATURE: Signature = Signature {
     common_keys: "datacenter data_dir bind_addr node_name retry_join start_join rejoin_after_leave leave_on_terminate
         skip_leave_on_interrupt disable_update_check -bootstrap-expect -retry-join -datacenter",
     since: &[("*", Version::exact(1, 2, 2))],
-    live: Some("/v1/agent/self"),
+    live_config_source: Some("/v1/agent/self"),
     releases: &[(0, 9), (1, Signature::ONGOING), (2, Signature::ONGOING)],
     ..Signature::BLANK
 };
 
 const KEYS: &[Key] = &[
-    turns("gossip_interval", "gossip-interval"),
-    turns("gossip_nodes", "gossip-nodes"),
-    turns("probe_interval", "probe-interval"),
-    turns("probe_timeout", "probe-timeout"),
-    turns("retransmit_mult", "retransmit-mult"),
-    turns("suspicion_mult", "suspicion-mult"),
+    sets("gossip_interval", "gossip-interval"),
+    sets("gossip_nodes", "gossip-nodes"),
+    sets("probe_interval", "probe-interval"),
+    sets("probe_timeout", "probe-timeout"),
+    sets("retransmit_mult", "retransmit-mult"),
+    sets("suspicion_mult", "suspicion-mult"),
 ];
 
 /// The values that `-dev` sets in both gossip pools (Consul's `DevSource`).
@@ -54,7 +54,7 @@ pub const LAN: Schema = Schema {
         section: "gossip_lan",
         prefix: "",
         keys: KEYS,
-        own: &[own("metadata-bytes", |_| "140".into())],
+        built_in: &[built_in("metadata-bytes", |_| "140".into())],
     },
     signature: &SIGNATURE,
     version: "1.x",
@@ -74,12 +74,12 @@ pub const WAN: Schema = Schema {
         name: "consul-wan",
         label: "Consul WAN",
         section: "gossip_wan",
-        own: &[
-            own("profile", |_| "wan".into()),
+        built_in: &[
+            built_in("profile", |_| "wan".into()),
             // Consul's `DefaultSource` takes `gossip_nodes` from the LAN profile, even for the WAN pool.
-            own("gossip-nodes", |_| "3".into()),
-            own("metadata-bytes", |_| "167".into()),
-            own("name-bytes", |_| "16".into()),
+            built_in("gossip-nodes", |_| "3".into()),
+            built_in("metadata-bytes", |_| "167".into()),
+            built_in("name-bytes", |_| "16".into()),
         ],
         ..LAN.product
     },

@@ -4,7 +4,7 @@
 //! `ring/lifecycler.go`, and `IsHeartbeatHealthy` in `ring/model.go`.
 
 use super::matcher::{DECISIVE, Dependency, Matcher, Ring};
-use super::product::{BuiltInValue, Key, Product, ignored, own, proposed, turns};
+use super::product::{BuiltInValue, Key, Product, built_in, ignored, proposed, sets};
 use super::values::go_duration;
 use crate::advise::messages::{self, JOINING, LEAVING, NAME, OVERLOAD, SECRET, UNRELATED, fill};
 use crate::time::Duration;
@@ -12,13 +12,13 @@ use crate::time::Duration;
 const PROPOSAL: &str = "grafana/dskit pull request 1034";
 
 const KEYS: &[Key] = &[
-    turns("gossip_interval", "gossip-interval"),
-    turns("gossip_nodes", "gossip-nodes"),
-    turns("gossip_to_dead_nodes_time", "gossip-to-the-dead"),
-    turns("pull_push_interval", "push-pull-interval"),
-    turns("retransmit_factor", "retransmit-mult"),
-    turns("stream_timeout", "tcp-timeout"),
-    turns("compression_enabled", "compression"),
+    sets("gossip_interval", "gossip-interval"),
+    sets("gossip_nodes", "gossip-nodes"),
+    sets("gossip_to_dead_nodes_time", "gossip-to-the-dead"),
+    sets("pull_push_interval", "push-pull-interval"),
+    sets("retransmit_factor", "retransmit-mult"),
+    sets("stream_timeout", "tcp-timeout"),
+    sets("compression_enabled", "compression"),
     proposed("probe_interval", "probe-interval", PROPOSAL),
     proposed("probe_timeout", "probe-timeout", PROPOSAL),
     proposed("suspicion_multiplier", "suspicion-mult", PROPOSAL),
@@ -69,17 +69,24 @@ const KEYS: &[Key] = &[
 
 /// dskit's memberlist defaults. dskit opens a TCP connection for each packet, and therefore probes rarely.
 pub const DEFAULTS: &[BuiltInValue] = &[
-    own("probe-interval", |_| "5s".into()),
-    own("probe-timeout", |_| "2s".into()),
-    own("suspicion-mult", |_| "4".into()),
-    own("transport", |_| "tcp".into()),
-    own("tcp-fallback", |_| "false".into()),
-    own("tcp-timeout", |_| "2s".into()),
-    own("packet-bytes", |_| "10485760".into()),
+    built_in("probe-interval", |_| "5s".into()),
+    built_in("probe-timeout", |_| "2s".into()),
+    built_in("suspicion-mult", |_| "4".into()),
+    built_in("transport", |_| "tcp".into()),
+    built_in("tcp-fallback", |_| "false".into()),
+    built_in("tcp-timeout", |_| "2s".into()),
+    built_in("packet-bytes", |_| "10485760".into()),
 ];
 
-pub const PRODUCT: Product =
-    Product { name: "", label: "", protocol: "swim", section: "memberlist", prefix: "", keys: KEYS, own: DEFAULTS };
+pub const PRODUCT: Product = Product {
+    name: "",
+    label: "",
+    protocol: "swim",
+    section: "memberlist",
+    prefix: "",
+    keys: KEYS,
+    built_in: DEFAULTS,
+};
 
 /// Translates a `-memberlist.*` flag to its key path.
 pub fn flag(key: &str) -> Option<String> {

@@ -43,8 +43,8 @@ pub struct Signature {
     pub version_in_chart: fn(Version) -> Option<Version>,
     /// Prefixes of the variables that common images and Ansible roles pass on to the program.
     pub variables: &'static [&'static str],
-    /// Where a running node reports its settings.
-    pub live: Option<&'static str>,
+    /// The URL path or command by which a running node reports its settings.
+    pub live_config_source: Option<&'static str>,
 }
 
 /// Flags that consist of a prefix and a key of the product's file.
@@ -84,7 +84,7 @@ impl Signature {
         releases: &[],
         version_in_chart: |_| None,
         variables: &[],
-        live: None,
+        live_config_source: None,
     };
 
     pub fn is_release(&self, version: Version) -> bool {

@@ -26,7 +26,7 @@ const SIGNATURE: Signature = Signature {
     common_keys:
         "memberlist -memberlist.* ingester.lifecycler ingester distributor querier compactor auth_enabled ruler
         ruler_storage frontend_worker",
-    live: Some("/config"),
+    live_config_source: Some("/config"),
     releases: &[(0, 4), (1, 6), (2, 9), (3, Signature::ONGOING)],
     ..Signature::BLANK
 };

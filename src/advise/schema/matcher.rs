@@ -432,7 +432,7 @@ impl<'a> Matcher<'a> {
 
 fn knob_of(role: Role) -> Option<&'static str> {
     match role {
-        Role::Turns(knob) | Role::Milliseconds(knob) | Role::Unless(knob) => Some(knob),
+        Role::Sets(knob) | Role::Milliseconds(knob) | Role::Unless(knob) => Some(knob),
         Role::Wan => Some("profile"),
         Role::Proposed(..) | Role::Ignored(_) => None,
     }

@@ -6,7 +6,7 @@
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Key, Product, Role, ignored, own, turns};
+use super::product::{Key, Product, Role, built_in, ignored, sets};
 use crate::advise::extract::{Program, Version};
 use crate::advise::messages::{self, OVERLOAD, UNRELATED, fill};
 use crate::advise::parse::Format;
@@ -35,29 +35,29 @@ pub const SCHEMA: Schema = Schema {
         section: "",
         prefix: "",
         keys: &[
-            turns("AwarenessMaxMultiplier", "awareness-max"),
-            turns("EnableCompression", "compression"),
-            turns("GossipInterval", "gossip-interval"),
-            turns("GossipNodes", "gossip-nodes"),
-            turns("GossipToTheDeadTime", "gossip-to-the-dead"),
-            turns("IndirectChecks", "indirect-checks"),
-            turns("ProbeInterval", "probe-interval"),
-            turns("ProbeTimeout", "probe-timeout"),
-            turns("PushPullInterval", "push-pull-interval"),
-            turns("RetransmitMult", "retransmit-mult"),
-            turns("SuspicionMaxTimeoutMult", "suspicion-max-mult"),
-            turns("SuspicionMult", "suspicion-mult"),
-            turns("TCPTimeout", "tcp-timeout"),
-            turns("UDPBufferSize", "packet-bytes"),
+            sets("AwarenessMaxMultiplier", "awareness-max"),
+            sets("EnableCompression", "compression"),
+            sets("GossipInterval", "gossip-interval"),
+            sets("GossipNodes", "gossip-nodes"),
+            sets("GossipToTheDeadTime", "gossip-to-the-dead"),
+            sets("IndirectChecks", "indirect-checks"),
+            sets("ProbeInterval", "probe-interval"),
+            sets("ProbeTimeout", "probe-timeout"),
+            sets("PushPullInterval", "push-pull-interval"),
+            sets("RetransmitMult", "retransmit-mult"),
+            sets("SuspicionMaxTimeoutMult", "suspicion-max-mult"),
+            sets("SuspicionMult", "suspicion-mult"),
+            sets("TCPTimeout", "tcp-timeout"),
+            sets("UDPBufferSize", "packet-bytes"),
             Key { name: "DisableTcpPings", role: Role::Unless("tcp-fallback") },
             Key { name: "--ml-wan-config", role: Role::Wan },
-            turns("GossipVerifyOutgoing", "encryption"),
+            sets("GossipVerifyOutgoing", "encryption"),
             ignored("GossipVerifyIncoming", UNRELATED),
             ignored("HandoffQueueDepth", OVERLOAD),
             ignored("QueueCheckInterval", OVERLOAD),
         ],
         // The chart and the manifests generate a key.
-        own: &[own("encryption", |_| "true".into())],
+        built_in: &[built_in("encryption", |_| "true".into())],
     },
     signature: &SIGNATURE,
     version: "0.16",

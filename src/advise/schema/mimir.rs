@@ -20,7 +20,7 @@ const SIGNATURE: Signature = Signature {
     chart_marks: "mimir.structuredConfig mimir.config mimir.configuration store_gateway.replicas mimir_memberlist",
     common_keys: "memberlist -memberlist.* ingester distributor querier compactor multitenancy_enabled ruler
         ruler_storage frontend_worker limits.ingestion_rate",
-    live: Some("/config"),
+    live_config_source: Some("/config"),
     releases: &[(2, 17), (3, Signature::ONGOING)],
     ..Signature::BLANK
 };

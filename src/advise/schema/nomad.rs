@@ -4,7 +4,7 @@
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Product, own};
+use super::product::{Product, built_in};
 use crate::advise::extract::Program;
 use crate::advise::messages;
 use crate::advise::parse::Format;
@@ -33,13 +33,13 @@ pub const SCHEMA: Schema = Schema {
         section: "",
         prefix: "",
         keys: &[],
-        own: &[
-            own("profile", |_| "wan".into()),
-            own("probe-interval", |_| "5s".into()),
-            own("probe-timeout", |_| "3s".into()),
-            own("suspicion-mult", |_| "6".into()),
-            own("metadata-bytes", |_| "205".into()),
-            own("name-bytes", |_| "19".into()),
+        built_in: &[
+            built_in("profile", |_| "wan".into()),
+            built_in("probe-interval", |_| "5s".into()),
+            built_in("probe-timeout", |_| "3s".into()),
+            built_in("suspicion-mult", |_| "6".into()),
+            built_in("metadata-bytes", |_| "205".into()),
+            built_in("name-bytes", |_| "19".into()),
         ],
     },
     signature: &SIGNATURE,

@@ -20,7 +20,7 @@ pub struct Product {
     /// The product's gossip-related configuration keys.
     pub keys: &'static [Key],
     /// The product's built-in values for simulator settings.
-    pub own: &'static [BuiltInValue],
+    pub built_in: &'static [BuiltInValue],
 }
 
 /// A configuration key of a product.
@@ -36,7 +36,7 @@ pub struct Key {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     /// Sets the named simulator setting.
-    Turns(&'static str),
+    Sets(&'static str),
     /// Sets the named simulator setting, from a number of milliseconds without a unit.
     Milliseconds(&'static str),
     /// Is only proposed and in no release, so is not applied. Holds the setting's name and where it is proposed.
@@ -58,8 +58,8 @@ pub struct BuiltInValue {
     pub value: fn(u32) -> String,
 }
 
-pub(super) const fn turns(name: &'static str, knob: &'static str) -> Key {
-    Key { name, role: Role::Turns(knob) }
+pub(super) const fn sets(name: &'static str, knob: &'static str) -> Key {
+    Key { name, role: Role::Sets(knob) }
 }
 
 pub(super) const fn milliseconds(name: &'static str, knob: &'static str) -> Key {
@@ -74,7 +74,7 @@ pub(super) const fn ignored(name: &'static str, why: &'static str) -> Key {
     Key { name, role: Role::Ignored(why) }
 }
 
-pub(super) const fn own(knob: &'static str, value: fn(u32) -> String) -> BuiltInValue {
+pub(super) const fn built_in(knob: &'static str, value: fn(u32) -> String) -> BuiltInValue {
     BuiltInValue { knob, value }
 }
 
@@ -82,7 +82,7 @@ impl Product {
     /// Returns the configurable keys that map directly to a simulator setting, as pairs of key and setting.
     pub fn configurable(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.keys.iter().filter_map(|key| match key.role {
-            Role::Turns(knob) | Role::Milliseconds(knob) => Some((key.name, knob)),
+            Role::Sets(knob) | Role::Milliseconds(knob) => Some((key.name, knob)),
             _ => None,
         })
     }
@@ -95,7 +95,7 @@ impl Product {
     }
 
     /// Returns the product's built-in settings for a cluster of `members` nodes.
-    pub(crate) fn own_knobs(&self, members: u32) -> BTreeMap<String, String> {
-        self.own.iter().map(|own| (own.knob.to_string(), (own.value)(members))).collect()
+    pub(crate) fn built_in_knobs(&self, members: u32) -> BTreeMap<String, String> {
+        self.built_in.iter().map(|setting| (setting.knob.to_string(), (setting.value)(members))).collect()
     }
 }

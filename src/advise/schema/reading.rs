@@ -101,7 +101,7 @@ impl Reading {
 
     /// Returns the settings that the product hard-codes, for a cluster of `members` nodes.
     pub fn fixed(&self, members: u32) -> BTreeMap<String, String> {
-        let mut fixed = self.product.own_knobs(members);
+        let mut fixed = self.product.built_in_knobs(members);
         fixed.retain(|knob, _| {
             !self.knobs.contains_key(knob) && self.product.configurable().all(|(_, one)| one != knob)
         });
@@ -110,7 +110,7 @@ impl Reading {
 
     /// Returns the product's built-in settings for a cluster of `members` nodes, overridden by those from the input.
     pub fn all_knobs(&self, members: u32) -> BTreeMap<String, String> {
-        let mut knobs = self.product.own_knobs(members);
+        let mut knobs = self.product.built_in_knobs(members);
         knobs.extend(self.knobs.clone());
         knobs
     }

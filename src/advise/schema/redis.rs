@@ -10,7 +10,7 @@ pub use replicas::{REPLICAS_FLAG, size_problem};
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Key, Product, ignored, milliseconds, own, turns};
+use super::product::{Key, Product, built_in, ignored, milliseconds, sets};
 use super::values::{boolean, letters};
 use crate::advise::extract::{Layer, Program, Version};
 use crate::advise::messages::{self, CLIENTS, JOINING, NAME, OVERLOAD, SWITCH, UNRELATED, fill};
@@ -49,7 +49,7 @@ pub const SIGNATURE: Signature = Signature {
         redisCluster.leader redisCluster.follower",
     since: &[("cluster-message-gossip-perc", Version::NEVER)],
     variables: &["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"],
-    live: Some("redis-cli config get 'cluster-*'"),
+    live_config_source: Some("redis-cli config get 'cluster-*'"),
     releases: &[(2, 8), (3, 2), (4, 0), (5, 0), (6, 2), (7, 4), (8, Signature::ONGOING)],
     ..Signature::BLANK
 };
@@ -57,11 +57,11 @@ pub const SIGNATURE: Signature = Signature {
 const KEYS: &[Key] = &[
     milliseconds("cluster-node-timeout", "node-timeout"),
     milliseconds("cluster-ping-interval", "ping-interval"),
-    turns("cluster-replica-no-failover", "no-failover"),
-    turns("cluster-replica-validity-factor", "replica-validity-factor"),
-    turns("cluster-require-full-coverage", "require-full-coverage"),
+    sets("cluster-replica-no-failover", "no-failover"),
+    sets("cluster-replica-validity-factor", "replica-validity-factor"),
+    sets("cluster-require-full-coverage", "require-full-coverage"),
     // Only Valkey 9.1 has this key, but URLs shared by earlier releases list it under Redis.
-    turns("cluster-message-gossip-perc", "ping-gossip"),
+    sets("cluster-message-gossip-perc", "ping-gossip"),
     ignored("cluster-enabled", SWITCH),
     ignored("cluster-allow-pubsubshard-when-down", CLIENTS),
     ignored("cluster-allow-reads-when-down", CLIENTS),
@@ -98,7 +98,7 @@ pub const SCHEMA: Schema = Schema {
         prefix: "cluster-",
         keys: KEYS,
         // One replica per primary, but at least three primaries, as redis-cli requires.
-        own: &[own("masters", |members| (members / 2).max(members.min(3)).to_string())],
+        built_in: &[built_in("masters", |members| (members / 2).max(members.min(3)).to_string())],
     },
     signature: &SIGNATURE,
     version: "7.0",

@@ -4,7 +4,7 @@
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Key, Product, Role, turns};
+use super::product::{Key, Product, Role, sets};
 use crate::advise::extract::Program;
 use crate::advise::messages;
 use crate::advise::parse::Format;
@@ -29,8 +29,8 @@ pub const SCHEMA: Schema = Schema {
         protocol: "serf",
         section: "",
         prefix: "",
-        keys: &[turns("profile", "profile"), Key { name: "-disable-compression", role: Role::Unless("compression") }],
-        own: &[],
+        keys: &[sets("profile", "profile"), Key { name: "-disable-compression", role: Role::Unless("compression") }],
+        built_in: &[],
     },
     signature: &SIGNATURE,
     version: "0.10",

@@ -6,7 +6,7 @@
 use super::dskit::{self, RingKeys};
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{BuiltInValue, Product, own};
+use super::product::{BuiltInValue, Product, built_in};
 use crate::advise::extract::{Program, Version};
 use crate::advise::messages;
 use crate::knob::joined;
@@ -24,21 +24,21 @@ const SIGNATURE: Signature = Signature {
         auth_enabled",
     // Charts 1 and 2, of both `tempo` and `tempo-distributed`, install Tempo 2.
     version_in_chart: |chart| Some(Version { major: chart.major.max(2), minor: None, patch: None }),
-    live: Some("/status/config"),
+    live_config_source: Some("/status/config"),
     releases: &[(0, 7), (1, 5), (2, Signature::ONGOING), (3, Signature::ONGOING)],
     ..Signature::BLANK
 };
 
 const OVERRIDES: &[BuiltInValue] = &[
-    own("gossip-interval", |_| "1s".into()),
-    own("gossip-nodes", |_| "2".into()),
-    own("retransmit-mult", |_| "2".into()),
-    own("compression", |_| "false".into()),
+    built_in("gossip-interval", |_| "1s".into()),
+    built_in("gossip-nodes", |_| "2".into()),
+    built_in("retransmit-mult", |_| "2".into()),
+    built_in("compression", |_| "false".into()),
 ];
 const DEFAULTS: [BuiltInValue; dskit::DEFAULTS.len() + OVERRIDES.len()] = joined(dskit::DEFAULTS, OVERRIDES);
 
 pub const SCHEMA: Schema = Schema {
-    product: Product { name: "tempo", label: "Tempo", own: &DEFAULTS, ..dskit::PRODUCT },
+    product: Product { name: "tempo", label: "Tempo", built_in: &DEFAULTS, ..dskit::PRODUCT },
     signature: &SIGNATURE,
     version: "3.0",
     measured: None,

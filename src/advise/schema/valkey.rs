@@ -4,7 +4,7 @@
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
-use super::product::{Product, own};
+use super::product::{Product, built_in};
 use super::redis;
 use crate::advise::extract::{Program, Version};
 use crate::advise::messages;
@@ -22,7 +22,7 @@ const SIGNATURE: Signature = Signature {
     chart_marks: "kind=ValkeyCluster VALKEY_NODES VALKEY_CLUSTER_* valkey_cluster_*",
     fork_of: Some("redis"),
     since: &[("cluster-message-gossip-perc", Version::new(9, 1))],
-    live: Some("valkey-cli config get 'cluster-*'"),
+    live_config_source: Some("valkey-cli config get 'cluster-*'"),
     releases: &[(7, 2), (8, 1), (9, Signature::ONGOING)],
     ..redis::SIGNATURE
 };
@@ -31,7 +31,7 @@ pub const SCHEMA: Schema = Schema {
     product: Product {
         name: "valkey",
         label: "Valkey",
-        own: &[redis::SCHEMA.product.own[0], own("version", |_| "valkey-9.1".into())],
+        built_in: &[redis::SCHEMA.product.built_in[0], built_in("version", |_| "valkey-9.1".into())],
         ..redis::SCHEMA.product
     },
     signature: &SIGNATURE,

@@ -243,7 +243,8 @@ impl Sampler {
                 return *period;
             }
         }
-        let crash = self.world.tally().detection.crashes().iter().rfind(|crash| crash.node == subject && crash.lasts);
+        let crash =
+            self.world.tally().detection.crashes().iter().rfind(|crash| crash.node == subject && crash.is_still_down);
         let period = Period { since: crash.map_or(now, |crash| micros(crash.at)), until: now, state };
         self.gauge.truth.push(period);
         period

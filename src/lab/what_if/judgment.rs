@@ -1,7 +1,7 @@
 //! Decides which differences are gains and costs. A verdict is neither if it only follows from another measure's, as
 //! when a rumor ends sooner because it dies out.
 
-use super::{Asked, Comparison, Measured, Verdict, compare};
+use super::{Comparison, MeasureSpec, Measured, Verdict, compare};
 use crate::report::{Measure, Role};
 use serde::Deserialize;
 
@@ -13,7 +13,7 @@ pub struct Finding {
     after: Vec<Measured>,
 }
 
-/// The fields of an [`Asked`] that matter here.
+/// The fields of a [`MeasureSpec`] that matter here.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize)]
 struct Subject {
     id: Measure,
@@ -24,8 +24,8 @@ struct Subject {
 
 impl Finding {
     /// Creates a finding from results that are paired by position.
-    pub fn new(asked: &Asked, before: Vec<Measured>, after: Vec<Measured>) -> Self {
-        let Asked { id, role, is_extra, is_largest_group, .. } = *asked;
+    pub fn new(asked: &MeasureSpec, before: Vec<Measured>, after: Vec<Measured>) -> Self {
+        let MeasureSpec { id, role, is_extra, is_largest_group, .. } = *asked;
         Self { asked: Subject { id, role, is_extra, is_largest_group }, before, after }
     }
 }

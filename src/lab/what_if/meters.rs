@@ -201,7 +201,7 @@ fn estimate(measure: Measure, span: Span, run: &dyn Trial) -> Next {
 /// Measures the time until all nodes have detected the crashes. Ignores a node that restarts before then.
 fn detection(span: Span, run: &dyn Trial) -> Next {
     let crashes = || run.tally().detection.crashes().iter().filter(|crash| crash.at == span.from);
-    let counted = crashes().filter(|crash| crash.lasts || crash.all.is_some());
+    let counted = crashes().filter(|crash| crash.is_still_down || crash.all.is_some());
     let delays: Option<Vec<_>> = counted.map(|crash| crash.all).collect();
     Next::Done(match delays.map(|delays| delays.into_iter().max()) {
         _ if run.census().is_none() => Measured::none(Reason::Unsupported),

@@ -4,7 +4,7 @@ use super::model::Model;
 use super::question::{declaration, has_done, magnitude, measures};
 use super::requests::why_fresh;
 use super::schedules::{self, Draw, MAX_VICTIMS, Timing};
-use super::{Asked, Comparison, Verdict};
+use super::{Comparison, MeasureSpec, Verdict};
 use crate::report::{Action, Measure, Reason, Role, Schedule, TradeOff, Victims};
 use crate::settings::Setup;
 use crate::sim::command::{Command, Selection, Timed};
@@ -236,7 +236,7 @@ impl Plan {
 }
 
 /// Returns the schedule that performs an action and adds no other fault.
-fn plain(action: Action, model: &Model, measures: &[Asked]) -> Schedule {
+fn plain(action: Action, model: &Model, measures: &[MeasureSpec]) -> Schedule {
     let has_outage = measures.iter().any(|asked| asked.id == Measure::OutageTime);
     let has_servers = model.trade_offs.iter().any(|trade_off| trade_off.schedule == Some(Schedule::CrashServers));
     match action {
@@ -289,7 +289,7 @@ fn changed_settings(wanted: &[(&str, &str)], larger: u32, model: &Model) -> Vec<
 }
 
 /// Returns the measure that is least likely to change unless the run includes the fault that the setting is meant for.
-fn shown_measure(trade_off: &TradeOff, measures: &[Asked], models: [&Model; 2]) -> Measure {
+fn shown_measure(trade_off: &TradeOff, measures: &[MeasureSpec], models: [&Model; 2]) -> Measure {
     // A brief partition ends before any node stands in for a replica, so sloppy quorums act like strict ones.
     let is_brief = trade_off.schedule == Some(Schedule::BriefPartition);
     let reads_are_fresh = models.iter().all(|model| why_fresh(model) == Some(Reason::QuorumsOverlap))

@@ -25,7 +25,7 @@ const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
 #[non_exhaustive]
 pub struct Question {
     /// The measures. The first is the setting's main effect.
-    pub measures: Vec<Asked>,
+    pub measures: Vec<MeasureSpec>,
     /// The ids of `measures`, with the measurement periods to use for both the old and the new value.
     pub scope: Scope,
     /// The action to add first, if the run lacks the one that the measures need.
@@ -50,9 +50,9 @@ pub struct ValueCap {
 
 /// One measure of a [`Question`].
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Asked"))]
 #[non_exhaustive]
-pub struct Asked {
+pub struct MeasureSpec {
     /// What is measured.
     pub id: Measure,
     /// Whether the measure is a gain or a cost in the setting's trade-off.
@@ -88,11 +88,11 @@ pub enum Direction {
 pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
     let measures = measures(before, after, setting);
     // An extra harm may need a longer or an earlier window, which must not change the other rates.
-    let extras = measures.iter().filter(|asked| asked.is_extra);
+    let extras = measures.iter().filter(|spec| spec.is_extra);
     let own_window =
-        |asked: &Asked| OwnWindow { measure: asked.id, window: scope(vec![asked.id], [before, after]).window };
+        |spec: &MeasureSpec| OwnWindow { measure: spec.id, window: scope(vec![spec.id], [before, after]).window };
     let own_windows = extras.map(own_window).collect();
-    let declared = measures.iter().filter(|asked| !asked.is_extra).map(|asked| asked.id).collect();
+    let declared = measures.iter().filter(|spec| !spec.is_extra).map(|spec| spec.id).collect();
     let scope = Scope { measures: ids(&measures), own_windows, ..scope(declared, [before, after]) };
     let (offer, suggestion) = match plan(before, after, setting) {
         Some(plan) if plan.is_required => (Some(plan.offer), None),
@@ -122,22 +122,22 @@ fn protocol_trade_offs(before: &Model, after: &Model) -> impl Iterator<Item = &'
     declared.filter(move |trade_off| is_changed && trade_off.setting == "protocol" && trade_off.action() == action)
 }
 
-pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Asked> {
+pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<MeasureSpec> {
     let declared = setting_trade_off(before, after, setting);
     // Without a declared trade-off, as when the protocol changes, use the old protocol's measures for cluster size.
     let impacts = declared.or_else(|| choose(before, "nodes")).map_or(&[][..], |trade_off| trade_off.impacts);
     let with_expectation = |impact: &Impact| match declared {
         Some(trade_off) if [before, after].iter().all(|model| is_capped(trade_off, model)) => {
-            Asked { reason: Some(Reason::Capped), ..asked(impact.measure, impact.role) }
+            MeasureSpec { reason: Some(Reason::Capped), ..measure_spec(impact.measure, impact.role) }
         }
-        Some(_) => Asked {
+        Some(_) => MeasureSpec {
             expected: expected(impact.trend, setting, before, after),
             reason: impact.reason,
-            ..asked(impact.measure, impact.role)
+            ..measure_spec(impact.measure, impact.role)
         },
-        None => asked(impact.measure, impact.role),
+        None => measure_spec(impact.measure, impact.role),
     };
-    let ask = |impact: &Impact| Asked { is_hidden: impact.is_hidden, ..with_expectation(impact) };
+    let ask = |impact: &Impact| MeasureSpec { is_hidden: impact.is_hidden, ..with_expectation(impact) };
     let is_peak = |impact: &&Impact| impact.measure == Measure::BusiestNode;
     let is_load = |impact: &Impact| impact.measure == Measure::MessagesPerNode;
     let is_compared = |value| [before, after].iter().any(|model| model.settings.choice(setting) == value);
@@ -147,27 +147,27 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     // A larger cluster sends more in total even if the load on each node is constant. During a spread, though, the
     // average load would seem to fall, because more of the nodes are still waiting for the update, so the peak is
     // measured instead. A protocol whose nodes send regardless declares the load itself.
-    let is_spread = measures.iter().any(|asked| asked.id.action() == Some(Action::Inject));
+    let is_spread = measures.iter().any(|spec| spec.id.action() == Some(Action::Inject));
     let [has_rate, has_load] =
-        [Measure::Messages, Measure::MessagesPerNode].map(|id| measures.iter().any(|asked| asked.id == id));
+        [Measure::Messages, Measure::MessagesPerNode].map(|id| measures.iter().any(|spec| spec.id == id));
     if setting == "nodes" && has_rate && !has_load {
         if !is_spread || impacts.iter().any(is_load) {
-            measures.push(asked(Measure::MessagesPerNode, Role::Cost));
+            measures.push(measure_spec(Measure::MessagesPerNode, Role::Cost));
         } else if !impacts.iter().any(|impact| is_peak(&impact)) {
-            measures.push(asked(Measure::BusiestNode, Role::Cost));
+            measures.push(measure_spec(Measure::BusiestNode, Role::Cost));
         }
     }
     // Under a stop rule, a higher rate may only mean that the same messages are sent sooner. Another update, or
     // the wait for a later command, would add messages that are no part of the spread.
     let has_total = |model: &Model| model.has_stop_rule() && model.times_of(Action::Inject) == [model.commanded().1];
     if setting == "fanout" && has_rate && is_spread && has_total(before) && has_total(after) {
-        measures.push(asked(Measure::TotalMessages, Role::Cost));
+        measures.push(measure_spec(Measure::TotalMessages, Role::Cost));
     }
     // Append these, because scripts rely on the order of the rows.
     measures.extend(impacts.iter().filter(is_peak).map(ask));
     for impact in protocol_trade_offs(before, after).flat_map(|trade_off| trade_off.impacts) {
-        match measures.iter_mut().find(|asked| asked.id == impact.measure) {
-            Some(asked) => asked.is_hidden |= impact.is_hidden,
+        match measures.iter_mut().find(|spec| spec.id == impact.measure) {
+            Some(spec) => spec.is_hidden |= impact.is_hidden,
             // `adapt` has chosen how to time a spread.
             None if impact.measure == Measure::SpreadTime => {}
             None => measures.push(ask(impact)),
@@ -175,11 +175,11 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     }
     add_harms(&mut measures, [before, after]);
     let overlaps = |model: &Model| model.is_sloppy && model.clients.is_some_and(|clients| clients.quorums_overlap);
-    for asked in &mut measures {
-        if asked.id == Measure::StaleReads && overlaps(before) && overlaps(after) {
-            asked.reason.get_or_insert(Reason::AlreadyOverlap);
+    for spec in &mut measures {
+        if spec.id == Measure::StaleReads && overlaps(before) && overlaps(after) {
+            spec.reason.get_or_insert(Reason::AlreadyOverlap);
         }
-        asked.is_largest_group = match asked.id {
+        spec.is_largest_group = match spec.id {
             Measure::DetectionTime => after.start_of(Action::Crash) > last_done(after, Action::Crash),
             Measure::OutageTime => after.commands.iter().any(|timed| cuts_off(&timed.command)),
             _ => false,
@@ -189,8 +189,8 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
 }
 
 /// Appends each harm that both protocols declare for any setting, if the measured action can cause it.
-fn add_harms(measures: &mut Vec<Asked>, models: [&Model; 2]) {
-    let action = measures.iter().find_map(|asked| asked.id.action());
+fn add_harms(measures: &mut Vec<MeasureSpec>, models: [&Model; 2]) {
+    let action = measures.iter().find_map(|spec| spec.id.action());
     // Count false alarms, unless both runs keep live nodes marked dead; then measure the share of time.
     let mistakes = if models.into_iter().all(keeps_nodes_dead) { Measure::BelievedDead } else { Measure::FalseAlarms };
     for harm in [Measure::FailedRequests, Measure::StaleReads, Measure::OutageTime, mistakes] {
@@ -199,8 +199,8 @@ fn add_harms(measures: &mut Vec<Asked>, models: [&Model; 2]) {
             let mut declared = model.trade_offs.iter().flat_map(|trade_off| trade_off.impacts);
             declared.any(|impact| is_alike(impact.measure)) && can_cause(model, action, harm)
         };
-        if !measures.iter().any(|asked| is_alike(asked.id)) && models.into_iter().all(applies) {
-            measures.push(Asked { is_extra: true, ..asked(harm, Role::Cost) });
+        if !measures.iter().any(|spec| is_alike(spec.id)) && models.into_iter().all(applies) {
+            measures.push(MeasureSpec { is_extra: true, ..measure_spec(harm, Role::Cost) });
         }
     }
 }
@@ -217,8 +217,8 @@ fn can_cause(model: &Model, action: Option<Action>, harm: Measure) -> bool {
     }
 }
 
-fn ids(measures: &[Asked]) -> Vec<Measure> {
-    measures.iter().map(|asked| asked.id).collect()
+fn ids(measures: &[MeasureSpec]) -> Vec<Measure> {
+    measures.iter().map(|spec| spec.id).collect()
 }
 
 /// Returns the action to measure for a change: `wanted` if both protocols support it, or else the first that they do.
@@ -237,8 +237,8 @@ pub fn suits(model: &Model, other: &Model) -> bool {
         && (action != Some(Action::Requests) || key(model) == key(other))
 }
 
-fn asked(id: Measure, role: Role) -> Asked {
-    Asked {
+fn measure_spec(id: Measure, role: Role) -> MeasureSpec {
+    MeasureSpec {
         id,
         role,
         unit: id.unit(),
@@ -278,23 +278,23 @@ pub(super) fn has_done(model: &Model, action: Action) -> bool {
 }
 
 /// Replaces measures that would mislead in these runs, and adds `Missed` if an update may not reach every node.
-fn adapt(measures: &mut Vec<Asked>, models: [&Model; 2]) {
-    let position = |measures: &[Asked], id| measures.iter().position(|asked| asked.id == id);
+fn adapt(measures: &mut Vec<MeasureSpec>, models: [&Model; 2]) {
+    let position = |measures: &[MeasureSpec], id| measures.iter().position(|spec| spec.id == id);
     if models.iter().any(|model| keeps_nodes_dead(model))
         && let Some(index) = position(measures, Measure::FalseAlarms)
     {
-        measures[index] = Asked { id: Measure::BelievedDead, unit: Unit::Share, ..measures[index] };
+        measures[index] = MeasureSpec { id: Measure::BelievedDead, unit: Unit::Share, ..measures[index] };
     }
     let time = position(measures, Measure::SpreadTime).or(position(measures, Measure::LastDelivery));
     let Some(time) = time else { return };
     let (role, has_stop_rule) = (measures[time].role, models.iter().any(|model| model.has_stop_rule()));
     if has_stop_rule {
-        measures[time] = asked(Measure::LastDelivery, role);
+        measures[time] = measure_spec(Measure::LastDelivery, role);
     }
     if models.iter().any(|model| model.can_die_out() || leaves_links_blocked(&model.commands)) {
         let missed = position(measures, Measure::Missed).map(|index| measures.remove(index));
         // A rumor that dies out early would look fast, so list the number of nodes that it missed first.
-        measures.insert(usize::from(!has_stop_rule), missed.unwrap_or(asked(Measure::Missed, role)));
+        measures.insert(usize::from(!has_stop_rule), missed.unwrap_or(measure_spec(Measure::Missed, role)));
         measures.truncate(MAX_MEASURES);
     }
 }

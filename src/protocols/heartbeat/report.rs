@@ -1,6 +1,6 @@
 //! Describes all-to-all heartbeats for drawing.
 
-use super::{Beat, Heartbeat, Node, listing};
+use super::{AllToAllHeartbeats, Beat, Node, listing};
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{BelievedDead, Bytes, DetectionTime, Messages};
 use crate::report::Trend::{Falls, Rises, Varies};
@@ -34,7 +34,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::SPREAD_LATENCY,
 ];
 
-impl Reporter<Self> for Heartbeat {
+impl Reporter<Self> for AllToAllHeartbeats {
     fn mechanisms(&self, settings: &Settings) -> Mechanisms {
         Mechanisms {
             direction: Direction::Push,

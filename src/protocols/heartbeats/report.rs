@@ -1,6 +1,6 @@
 //! Describes gossiped heartbeats for drawing.
 
-use super::{Detector, Heartbeats, List, Node, listing};
+use super::{Detector, GossipedHeartbeats, List, Node, listing};
 use crate::kit::phi::{self, ArrivalWindow};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
@@ -25,7 +25,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::SPREAD_LATENCY,
 ];
 
-impl Reporter<Self> for Heartbeats {
+impl Reporter<Self> for GossipedHeartbeats {
     fn mechanisms(&self, settings: &Settings) -> Mechanisms {
         let detector = match self.detector {
             Detector::Timeout(timeout) => report::Detector::Timeout(timeout),

@@ -26,7 +26,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         for index in 0..self.tally.detection.crashes().len() {
             let crash = &self.tally.detection.crashes()[index];
-            if crash.lasts {
+            if crash.is_still_down {
                 self.recount_beliefs(crash.node);
             }
         }

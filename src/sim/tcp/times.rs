@@ -19,14 +19,14 @@ pub(super) struct StreamTimes<T> {
 
 impl<T: Copy + Default> StreamTimes<T> {
     /// Returns the entry for a stream on one socket, inserting one with time zero if there is none.
-    pub fn of(&mut self, id: StreamId, socket: u32, now: Instant) -> &mut (Instant, T) {
+    pub fn entry(&mut self, id: StreamId, socket: u32, now: Instant) -> &mut (Instant, T) {
         if 2 * self.used >= self.entries.len() {
             self.rebuild(now);
         }
-        self.entry(id.key(socket))
+        self.find_or_insert(id.key(socket))
     }
 
-    fn entry(&mut self, key: u64) -> &mut (Instant, T) {
+    fn find_or_insert(&mut self, key: u64) -> &mut (Instant, T) {
         let mask = self.entries.len() - 1;
         let mut index = mix(key) as usize & mask;
         while self.entries[index].0 != key && self.entries[index].0 != 0 {
@@ -48,7 +48,7 @@ impl<T: Copy + Default> StreamTimes<T> {
         self.entries = vec![(0, (Instant::ZERO, T::default())); (6 * pending.len()).next_power_of_two().max(smallest)];
         self.used = 0;
         for (key, value) in pending {
-            *self.entry(key) = value;
+            *self.find_or_insert(key) = value;
         }
     }
 

@@ -2,7 +2,7 @@
 
 use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, NodeId};
-use gossip_workshop::protocols::heartbeat::Heartbeat;
+use gossip_workshop::protocols::heartbeat::AllToAllHeartbeats;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::{Simulation, scenario};
@@ -14,12 +14,12 @@ fn run(
     knobs: &[(&str, &str)],
     commands: &[&str],
     seconds: u64,
-) -> Simulation<Heartbeat, NoopObserver> {
+) -> Simulation<AllToAllHeartbeats, NoopObserver> {
     let mut setup =
         Setup { protocol: "heartbeat".into(), nodes: nodes.to_string(), seed: seed.to_string(), ..Setup::default() };
     setup.knobs.extend(knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
     setup.commands = commands.iter().map(|command| command.to_string()).collect();
-    let (settings, commands) = prepare::<Heartbeat>(&setup).expect("a run");
+    let (settings, commands) = prepare::<AllToAllHeartbeats>(&setup).expect("a run");
     let mut run = Simulation::new(settings, commands).expect("a run");
     run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
     run
@@ -67,8 +67,8 @@ fn on_a_one_way_ring_only_the_successor_detects_a_crash() {
     let ring = "protocol heartbeat; nodes 5; topology lists 1:2 2:3 3:4 4:5 5:1; at 20s kill 3";
     for seed in 1..=10 {
         let setup = scenario::read(&format!("gossip 6; seed {seed}; {ring}")).unwrap();
-        let (settings, commands) = prepare::<Heartbeat>(&setup).unwrap();
-        let mut run = Simulation::<Heartbeat, NoopObserver>::new(settings, commands).unwrap();
+        let (settings, commands) = prepare::<AllToAllHeartbeats>(&setup).unwrap();
+        let mut run = Simulation::<AllToAllHeartbeats, NoopObserver>::new(settings, commands).unwrap();
         run.advance(Instant::from_micros(60_000_000), u64::MAX);
         let detection = &run.tally().detection;
         assert_eq!(detection.false_positives, 0);

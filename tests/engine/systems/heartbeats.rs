@@ -3,7 +3,7 @@
 use crate::laws;
 use gossip_workshop::observe::NoopObserver;
 use gossip_workshop::protocol::{Belief, NodeId};
-use gossip_workshop::protocols::heartbeats::Heartbeats;
+use gossip_workshop::protocols::heartbeats::GossipedHeartbeats;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
@@ -11,12 +11,12 @@ use gossip_workshop::time::Instant;
 
 const NODES: u32 = 20;
 
-fn begin(seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Simulation<Heartbeats, NoopObserver> {
+fn begin(seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Simulation<GossipedHeartbeats, NoopObserver> {
     let mut setup =
         Setup { protocol: "heartbeats".into(), nodes: NODES.to_string(), seed: seed.to_string(), ..Setup::default() };
     setup.knobs.extend(knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
     setup.commands = commands.iter().map(|command| command.to_string()).collect();
-    let (settings, commands) = prepare::<Heartbeats>(&setup).expect("a run");
+    let (settings, commands) = prepare::<GossipedHeartbeats>(&setup).expect("a run");
     Simulation::new(settings, commands).expect("a run")
 }
 
@@ -24,7 +24,12 @@ fn second(second: u64) -> Instant {
     Instant::from_micros(second * 1_000_000)
 }
 
-fn run(seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds: u64) -> Simulation<Heartbeats, NoopObserver> {
+fn run(
+    seed: u32,
+    knobs: &[(&str, &str)],
+    commands: &[&str],
+    seconds: u64,
+) -> Simulation<GossipedHeartbeats, NoopObserver> {
     let mut run = begin(seed, knobs, commands);
     run.advance(second(seconds), u64::MAX);
     run
@@ -107,7 +112,7 @@ fn a_node_that_lost_its_heartbeat_counter_stays_dead_until_it_is_removed() {
     let commands = ["100s kill 1-2", "103s restart 1", "103s restart 2 empty"];
     let mut run = begin(1, &[], &commands);
     let taken_for =
-        |run: &Simulation<Heartbeats, NoopObserver>, subject| run.belief(NodeId::new(7), NodeId::new(subject));
+        |run: &Simulation<GossipedHeartbeats, NoopObserver>, subject| run.belief(NodeId::new(7), NodeId::new(subject));
     run.advance(second(140), u64::MAX);
     assert_eq!([1, 2].map(|subject| taken_for(&run, subject)), [Belief::Alive, Belief::Dead]);
     run.advance(second(180), u64::MAX);
