@@ -137,14 +137,14 @@ pub struct Placement {
 impl Placement {
     /// The number of nodes that follow the replicas on the ring and are kept for drawing.
     const SUCCESSORS: usize = 7;
-    /// At least this many members are kept, so that the stage can draw the whole ring of a cluster of this size.
-    pub(crate) const MIN_KEPT: usize = 12;
+    /// At least this many members are kept, so that the stage can draw the whole ring: 12 nodes, and three that join.
+    pub(crate) const MIN_KEPT: usize = 15;
 
     /// Creates a placement from the ring's distinct members, clockwise from the key. The first `replicas` store the
     /// key.
     pub fn new(clockwise: impl Iterator<Item = NodeId>, replicas: u32) -> Self {
         // The ring iterator has no size hint. This capacity is enough for the usual replica counts.
-        let mut nodes = Vec::with_capacity(2 * Self::SUCCESSORS);
+        let mut nodes = Vec::with_capacity(Self::MIN_KEPT);
         nodes.extend(clockwise.take(Self::MIN_KEPT.max(replicas as usize + Self::SUCCESSORS)));
         let is_full = nodes.len() >= replicas as usize;
         Self { replicas: nodes.len().min(replicas as usize), is_full, clockwise: nodes, vnode_hosts: None }

@@ -43,8 +43,8 @@ impl Reach {
         let is_silent = |peer: NodeId| !is_reachable(&peer) && is_trusted(&peer);
         let may_hang = if !quorums.sloppy || owners.iter().all(is_trusted) {
             owners.iter().copied().any(is_silent)
-        } else if placement.clockwise.iter().copied().filter(is_trusted).count() >= owners.len() {
-            placement.clockwise.iter().copied().any(is_silent)
+        } else if placement.nearest().iter().copied().filter(is_trusted).count() >= owners.len() {
+            placement.nearest().iter().copied().any(is_silent)
         } else {
             // The placement lists only the first few fallback nodes.
             world.nodes().any(is_silent)

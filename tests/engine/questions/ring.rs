@@ -23,7 +23,7 @@ fn ring_of(store: &str, nodes: u32) -> Vec<u64> {
 #[test]
 fn every_member_is_on_the_ring_and_the_replicas_come_first() {
     for store in STORES {
-        for nodes in 5..=12_u64 {
+        for nodes in 5..=15_u64 {
             let report = at(&mut *begin(&format!("protocol {store}; nodes {nodes}; at 0s put 1")), 2_000);
             let mut ring = numbers(&report["ring"]["nodes"]);
             assert_eq!(ring[..3], numbers(&report["questions"][0]["store"]["replicas"]), "{store} {nodes}");
@@ -32,7 +32,7 @@ fn every_member_is_on_the_ring_and_the_replicas_come_first() {
             assert_eq!(ring, Vec::from_iter(1..=nodes), "{store}");
         }
     }
-    for scenario in ["protocol dynamo; nodes 13", "protocol redis; nodes 6", "protocol swim; nodes 6"] {
+    for scenario in ["protocol dynamo; nodes 16", "protocol redis; nodes 6", "protocol swim; nodes 6"] {
         assert!(at(&mut *begin(scenario), 0)["ring"].is_null(), "{scenario}");
     }
 }

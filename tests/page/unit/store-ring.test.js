@@ -69,7 +69,7 @@ test('a key that meets the nodes in another order moves none, and has no band', 
 
 test('a new node waits outside the ring, and touches neither the ring nor another node', () => {
   for (const size of SIZES) {
-    for (let nodes = 5; nodes < 12; nodes += 1) {
+    for (let nodes = 5; nodes < 15; nodes += 1) {
       const { scene, distanceOf } = drawn(`protocol cassandra; nodes ${nodes}; at 1s add-node`, 2, size);
       const { x, y, radius, members, middle } = scene.layout;
       const where = `${nodes} nodes, ${size.width} wide`;

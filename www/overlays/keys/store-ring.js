@@ -8,6 +8,8 @@ import { outline } from '../../stage/layout/ellipse.js';
  * radius below `minRadius` ems, the gaps stay equal, or the other nodes would shrink until their words vanish.
  */
 const WIDE = { gaps: 3, extra: 0.45, minRadius: 2.6 };
+/** From this many nodes on, the usual layout packs them so tightly that they would hide the band and the key's dot. */
+const PACKED = { minNodes: 13, shrink: 0.7 };
 /** The weight of vertical distances. Tags hang below their nodes, and need some of that height. */
 const TAGGED_STRETCH = 0.75;
 /** The stage's corners, as x and y signs, where nodes without tokens wait. The top left is kept for the key. */
@@ -61,16 +63,17 @@ function waitingSpot({ radius, middle }, { rx, ry }, [right, down], taken) {
 }
 
 /**
- * Places `members` clockwise on the layout's ellipse. Each remaining node goes near a corner, if possible on its side
+ * Places `members` clockwise on the usual layout's ellipse. Each remaining node goes near a corner, if possible on its side
  * of a partition, and the position on the ellipse nearest that corner stays empty.
- * @param {Layout} layout
+ * @param {Layout} usual
  * @param {number[] | undefined} members
  * @param {ArrayLike<number>} [sides] Each node's side of a partition.
  * @returns {Layout}
  */
-export function placeOnStoreRing(layout, members, sides = []) {
-  const { track, middle, count } = layout;
-  if (!members || !track || !layout.isEllipse || count - members.length > CORNERS.length) return layout;
+export function placeOnStoreRing(usual, members, sides = []) {
+  const { track, middle, count } = usual;
+  if (!members || !track || !usual.isEllipse || count - members.length > CORNERS.length) return usual;
+  const layout = { ...usual, radius: usual.radius * (count >= PACKED.minNodes ? PACKED.shrink : 1) };
   const corners = [...CORNERS];
   // The first member stands left of the top, and the second right of it.
   const sideAt = (/** @type {number[]} */ [right]) => sides[members[right > 0 ? 1 : 0] - 1];

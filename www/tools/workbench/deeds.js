@@ -1,7 +1,7 @@
 /** What can be done to the cluster from within the workbench alone, and the protocol's own commands. */
 import { deedOf } from '../../actions/cluster.js';
 import { servicesOf } from '../../actions/services.js';
-import { available } from '../../actions/targets.js';
+import { available, replicasOf } from '../../actions/targets.js';
 import { nextItemIn } from '../../captions/events.js';
 import { specialZero, zeroText } from '../../captions/zeros.js';
 import { namesOf, numberedNodes } from '../../engine/acts.js';
@@ -95,8 +95,8 @@ function someone(app, name) {
   if (name === 'put' && readers.length === 1 && all.includes(readers[0])) return readers;
   const group = protocol.groups.findIndex((one) => one.name === TAKEN_BY[name]);
   // A hint at the next node on the ring would not show whether it went to the coordinator or to a fallback.
-  const { nodes: ring = [], walk = [] } = shown.questions?.ring ?? {};
-  const next = ring[(ring.indexOf(walk[0]) + walk.length) % ring.length];
+  const [ring, replicas] = [shown.questions?.ring?.nodes ?? [], replicasOf(app)];
+  const next = [...ring, ...ring].slice(ring.indexOf(replicas[0])).find((node) => !replicas.includes(node));
   const fit = all.filter((node) => (name === 'put' ? node !== next : shown.group[node - 1] === group));
   const some = fit.length > 0 ? fit : all;
   return [some[Math.floor(Math.random() * some.length)]];
