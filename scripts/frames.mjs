@@ -3,7 +3,7 @@
 //   npm run frames [seconds] [part...]      after `cargo xtask build`; $CHROMIUM may name the browser
 //   npm run frames [seconds] base=FOLDER    compares start, frames and clicks with another built checkout
 //
-// Parts are start, idle, scenes, slowdown, grid, sliders, what-if, engine, members, redis and memory; without any, all are measured.
+// Parts are start, idle, scenes, slowdown, grid, sliders, what-if, grading, engine, members, redis and memory; without any, all are measured.
 //
 // Beside each run stands an empty page, measured before and after on the same machine: where that one is late too, the
 // machine was busy, not the page. The processor time that a frame takes on each thread hardly depends on who else runs.
@@ -13,6 +13,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import config from '../playwright.config.js';
 import { reportComparison } from './frames/compare.mjs';
 import { measureEngine } from './frames/engine.mjs';
+import { reportGrading } from './frames/grading.mjs';
 import { reportIdle } from './frames/idle.mjs';
 import { frameTimes, median, quantile, responseTime } from './frames/measure.mjs';
 import { measureMembers } from './frames/members.mjs';
@@ -48,7 +49,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const index = pathToFileURL(`${root}/index.html`).href;
 const browser = await chromium.launch(config.use?.launchOptions);
 /** @type {Record<string, () => Promise<void>>} */
-const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, slowdown: () => reportSlowdown(browser, index, SECONDS), grid: reportGrid, sliders: () => reportSliders(browser, SCREEN, index), 'what-if': () => reportWhatIf(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
+const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, slowdown: () => reportSlowdown(browser, index, SECONDS), grid: reportGrid, sliders: () => reportSliders(browser, SCREEN, index), 'what-if': () => reportWhatIf(browser, SCREEN, index), grading: () => reportGrading(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
 try {
   console.log(`Chromium ${browser.version()}, ${SCREEN.width} by ${SCREEN.height}, software drawing, ${SECONDS} s a scene`);
   const wanted = WORDS.filter((word) => word in PARTS);

@@ -203,7 +203,9 @@ test('an interrupted class grading says that it is incomplete', async ({ page })
   await expect(page).toHaveURL(/#write=1\./);
   await press(page, program.classroom);
   const dialog = page.locator('#classroom');
-  await dialog.getByRole('textbox', { name: program.links }).fill(`no link\nFirst ${page.url()}\nSecond ${page.url()}`);
+  // More students than any pool grades at a time.
+  const students = Array.from({ length: 19 }, (_, i) => `Student ${i + 1} ${page.url()}`);
+  await dialog.getByRole('textbox', { name: program.links }).fill(['no link', ...students].join('\n'));
   await dialog.evaluate((element) => {
     const observer = new MutationObserver(() => {
       if (!element.querySelector('li')) return;
@@ -215,8 +217,8 @@ test('an interrupted class grading says that it is incomplete', async ({ page })
   await press(page, program.check);
   await expect(dialog).toBeHidden();
   await press(page, program.classroom);
-  await expect(dialog.getByRole('alert')).toHaveText(program.interrupted(1, 3));
-  await expect(dialog.locator('dd b')).toHaveText([program.total(0, 12), program.unfinished, program.notGraded]);
+  await expect(dialog.getByRole('alert')).toHaveText(program.interrupted(1, 20));
+  await expect(dialog.locator('dd b')).toContainText([program.total(0, 12), program.unfinished, program.notGraded]);
   await expect(dialog.locator('dd').last().locator('li')).toHaveCount(0);
   await press(page, program.check);
   await expect(dialog.getByRole('alert')).toHaveCount(0);

@@ -32,7 +32,8 @@ const isDone = ({ state }) => state !== 'pending';
 export class Classroom {
   #dialog = new Dialog('classroom', { isBusy: () => !this.#interrupted && !this.#results.every(isDone), onClose: () => this.#interrupt() });
   #client;
-  #trials;
+  /** Each lane grades one student at a time. They use every worker, because the dialog covers the stage. */
+  #lanes;
   #challenges;
   #choose;
   /** @type {Challenge | null} */
@@ -51,7 +52,7 @@ export class Classroom {
    */
   constructor(app, challenges, choose) {
     this.#client = app.client;
-    this.#trials = new Trials(app.pool);
+    this.#lanes = Array.from({ length: app.pool.size }, () => new Trials(app.pool));
     this.#challenges = challenges;
     this.#choose = choose;
   }
@@ -75,7 +76,7 @@ export class Classroom {
 
   /** @param {string} notice */
   #reset(notice = '') {
-    this.#trials.stop();
+    for (const trials of this.#lanes) trials.stop();
     this.#results = [];
     this.#headerLine = 0;
     this.#interrupted = false;
@@ -93,7 +94,11 @@ export class Classroom {
     this.#results = results;
     this.#headerLine = headerLine;
     this.#paint();
-    for (const result of results) if (this.#isWanted(result)) await this.#judge(challenge, result, seed);
+    const queue = results.values();
+    const work = async (/** @type {Trials} */ trials) => {
+      for (const result of queue) if (this.#isWanted(result)) await this.#judge(trials, challenge, result, seed);
+    };
+    await Promise.all(this.#lanes.map(work));
     if (this.#results !== results) return;
     if (results.every(isDone)) return this.#dialog.announce(this.#summary());
     this.#interrupt();
@@ -102,7 +107,7 @@ export class Classroom {
 
   /** Closing the dialog ends the grading. */
   #interrupt() {
-    this.#trials.stop();
+    for (const trials of this.#lanes) trials.stop();
     this.#interrupted = !this.#results.every(isDone);
   }
 
@@ -111,13 +116,13 @@ export class Classroom {
     return !this.#interrupted && this.#results.includes(result);
   }
 
-  /** @param {Challenge} challenge @param {Result} result @param {number} [seed] */
-  async #judge(challenge, result, seed) {
+  /** @param {Trials} trials @param {Challenge} challenge @param {Result} result @param {number} [seed] */
+  async #judge(trials, challenge, result, seed) {
     let program;
     try {
       program = await programOf(result.entry, challenge, (name) => this.#challenges.find(name), (text) => this.#client.ask('parse', text));
       if (!this.#isWanted(result)) return;
-      await this.#trials.run(challenge, program, (verdict) => {
+      await trials.run(challenge, program, (verdict) => {
         result.verdicts.push(verdict);
         if (result.verdicts.length === challenge.rows.length) result.state = 'graded';
         this.#paint();
