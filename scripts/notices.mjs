@@ -10,6 +10,7 @@ const METADATA = ['metadata', '--format-version', '1', '--locked', '--filter-pla
 const STANDARD = 'The engine also carries parts of Rust’s standard library, copyright The Rust Project Contributors, under the MIT licence as it stands under “serde”.';
 /** Where there is a choice, the shorter one. */
 const LICENCES = [/^LICENSE-MIT/, /^LICEN[CS]E/];
+const MIT_TERMS = /Permission is hereby granted, free of charge/;
 
 /** @param {string} root @returns {Promise<string>} */
 export async function notices(root) {
@@ -22,12 +23,23 @@ export async function notices(root) {
  */
 export const engineNotices = async (root) => format(await crates(root));
 
-/** @param {{ name: string, text: string }[]} parts */
-function format(parts) {
-  /** @type {Map<string, string[]>} */
-  const owners = new Map();
-  for (const { name, text } of parts) owners.set(text, [...(owners.get(text) ?? []), name]);
-  return [STANDARD, ...[...owners].map(([text, names]) => `${names.join(', ')}\n\n${text}`)].join(`\n\n${'-'.repeat(40)}\n\n`);
+/**
+ * Works with the same terms share one copy of them, below all their copyright notices.
+ * @param {{ name: string, text: string }[]} parts
+ */
+export function format(parts) {
+  /** @type {Map<string, { terms: string, notices: string[] }>} */
+  const licenses = new Map();
+  for (const { name, text } of parts) {
+    const start = Math.max(0, text.search(MIT_TERMS));
+    const terms = text.slice(start);
+    const key = terms.replace(/\s+/g, ' ');
+    const license = licenses.get(key) ?? { terms, notices: [] };
+    license.notices.push(`${name}\n${text.slice(0, start)}`.trim());
+    licenses.set(key, license);
+  }
+  const sections = [...licenses.values()].map(({ notices, terms }) => [...notices, terms].join('\n\n'));
+  return [STANDARD, ...sections].join(`\n\n${'-'.repeat(40)}\n\n`);
 }
 
 /** `NAME-VERSION…` has its licence in `NAME-LICENSE`; without one it must not be shipped. @param {string} folder */
