@@ -92,3 +92,9 @@ fn a_sweep_reports_a_crashing_program() {
     let report: serde_json::Value = serde_json::from_str(&lab.exits(1, &format!("{line} --json")).0).unwrap();
     assert_eq!(report["error"]["runs"], 3);
 }
+
+#[test]
+fn a_sweep_of_one_run_says_so_in_the_singular() {
+    let (out, _) = Lab::new("one-run").exits(0, "sweep --nodes 5 --runs 1");
+    assert!(out.contains(", 1 run\n"), "{out}");
+}
