@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   challenges (built in) ─┐                   seed         run        property
-//!                          ├─▶ Assignment ─▶ Test ─▶ Plan ─▶ simulation ─▶ Gap ─▶ shrink, explain ─▶ TestResult
+//!                          ├─▶ Assignment ─▶ Test ─▶ Plan ─▶ simulation ─▶ Violation ─▶ shrink, explain ─▶ TestResult
 //!   file (a teacher's) ────┘
 //! ```
 //!

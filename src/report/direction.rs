@@ -34,8 +34,8 @@ impl Direction {
         }
     }
 
-    /// Combines this gossip direction with that of anti-entropy: returns `PushPull` if anti-entropy is on and has another
-    /// direction.
+    /// Combines this gossip direction with that of anti-entropy: returns `PushPull` if anti-entropy is on and has
+    /// another direction.
     pub(crate) fn with_repair(self, settings: &Settings) -> Self {
         let differs = settings.on("anti-entropy") && Self::new(settings, "repair-mode") != self;
         if differs { Self::PushPull } else { self }

@@ -378,9 +378,11 @@ export type Catalog = {
   /** The metrics that headless runs report. */
   metrics: Array<MetricEntry>, };
 
-/** One combination of the values of a sweep. */
-export type Cell = { setup: Setup,
-  /** The name of each swept setting, with its value in this combination. */
+/** One combination of values in the grid. */
+export type Cell = {
+  /** The base setup with this combination applied. */
+  setup: Setup,
+  /** The name of each axis, and its value in this combination. */
   chosen: Array<[string, string]>, };
 
 /** A challenge with all of its rules. Serializes to a superset of [`Assignment`]. */
@@ -2753,7 +2755,7 @@ export type TestDescription = {
   /** The points that a program earns by passing every run. */
   points: number, nodes: number, smallest: number, };
 
-/** A program's result in one test. Serializes to a superset of [`Verdict`](super::Verdict). */
+/** A program's result in one test. */
 export type TestResult = {
   /** The test's name. */
   name: string,
