@@ -206,7 +206,7 @@ impl<V: Payload> RumorOf<V> {
     pub(super) fn hunt(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         if node.hunts > 0 {
             node.hunts -= 1;
-            self.contact(node, ctx, 1, false);
+            self.contact_one_by_one(node, ctx, 1, false);
         }
     }
 }
