@@ -24,7 +24,7 @@ export async function notices(root) {
 export const engineNotices = async (root) => format(await crates(root));
 
 /**
- * Works with the same terms share one copy of them, below all their copyright notices.
+ * Groups packages by license text, and prints each text once, below the packages' copyright notices.
  * @param {{ name: string, text: string }[]} parts
  */
 export function format(parts) {

@@ -1,4 +1,4 @@
-/** The page's own updates in each language, how a caption quotes any other, and how a sentence begins. */
+/** The built-in update values in each language, and helpers that quote users' values and capitalize text. */
 
 /** What the opening injects, in order. */
 export const NEWS = {

@@ -2,13 +2,14 @@
 import { outline } from '../../stage/layout/ellipse.js';
 
 /** @import { Layout } from '../../stage/layout/layout.js' */
+/** @import { Point } from '../../stage/layout/ring.js' */
 
 /**
  * The key's gap and those between the first nodes are wider by `extra` gaps, because the arrows are there. With a
  * radius below `minRadius` ems, the gaps stay equal, or the other nodes would shrink until their words vanish.
  */
 const WIDE = { gaps: 3, extra: 0.45, minRadius: 2.6 };
-/** From this many nodes on, the usual layout packs them so tightly that they would hide the band and the key's dot. */
+/** With at least `minNodes` nodes, the radius is scaled by `shrink`. Full-size nodes would hide the band and the dot. */
 const PACKED = { minNodes: 13, shrink: 0.7 };
 /** The weight of vertical distances. Tags hang below their nodes, and need some of that height. */
 const TAGGED_STRETCH = 0.75;
@@ -18,10 +19,11 @@ const CORNERS = [
   [1, 1],
   [1, -1],
 ];
-/** How many spots are tried along each edge of a corner, and how many radii nearer than a node the ring may be. */
+/**
+ * `spots` is the number of candidate positions along each edge of a corner. `ringAllowance`, in node radii, is added to
+ * a candidate's distance from the ring's line, because the line needs less clearance than a node.
+ */
 const WAITING = { spots: 12, ringAllowance: 1.3 };
-
-/** @typedef {{ x: number, y: number }} Point */
 
 /**
  * Returns one place on the ellipse for each node, relative to its middle. The top lies between the first and the
@@ -41,7 +43,7 @@ function placesOn({ count, radius, letters }, track) {
 }
 
 /**
- * Returns the spot near a corner that is farthest from the ring and its nodes. It may use spare room beside the ring.
+ * Returns the spot near a corner that is farthest from the ring and its nodes, using any spare width of the stage.
  * @param {Layout} layout
  * @param {NonNullable<Layout['track']>} track
  * @param {number[]} corner
@@ -63,8 +65,8 @@ function waitingSpot({ radius, middle }, { rx, ry }, [right, down], taken) {
 }
 
 /**
- * Places `members` clockwise on the usual layout's ellipse. Each remaining node goes near a corner, if possible on its side
- * of a partition, and the position on the ellipse nearest that corner stays empty.
+ * Places `members` clockwise on the usual layout's ellipse. Each remaining node goes near a corner, if possible on
+ * its side of a partition, and the position on the ellipse nearest that corner stays empty.
  * @param {Layout} usual
  * @param {number[] | undefined} members
  * @param {ArrayLike<number>} [sides] Each node's side of a partition.
@@ -75,7 +77,7 @@ export function placeOnStoreRing(usual, members, sides = []) {
   if (!members || !track || !usual.isEllipse || count - members.length > CORNERS.length) return usual;
   const layout = { ...usual, radius: usual.radius * (count >= PACKED.minNodes ? PACKED.shrink : 1) };
   const corners = [...CORNERS];
-  // The first member stands left of the top, and the second right of it.
+  // `members[0]` is in the left half of the ring, and `members[1]` in the right half.
   const sideAt = (/** @type {number[]} */ [right]) => sides[members[right > 0 ? 1 : 0] - 1];
   const waiting = Array.from({ length: count }, (_, i) => i + 1)
     .filter((node) => !members.includes(node))

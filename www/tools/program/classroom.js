@@ -32,7 +32,7 @@ const isDone = ({ state }) => state !== 'pending';
 export class Classroom {
   #dialog = new Dialog('classroom', { isBusy: () => !this.#interrupted && !this.#results.every(isDone), onClose: () => this.#interrupt() });
   #client;
-  /** Each lane grades one student at a time. They use every worker, because the dialog covers the stage. */
+  /** One `Trials` per worker, each grading one student. No core is reserved for the stage, which the dialog covers. */
   #lanes;
   #challenges;
   #choose;

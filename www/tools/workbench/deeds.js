@@ -94,7 +94,7 @@ function someone(app, name) {
   const all = available(app);
   if (name === 'put' && readers.length === 1 && all.includes(readers[0])) return readers;
   const group = protocol.groups.findIndex((one) => one.name === TAKEN_BY[name]);
-  // A hint at the next node on the ring would not show whether it went to the coordinator or to a fallback.
+  // Writes avoid the first fallback node. If that node coordinated, a hint there could belong to either role.
   const [ring, replicas] = [shown.questions?.ring?.nodes ?? [], replicasOf(app)];
   const next = [...ring, ...ring].slice(ring.indexOf(replicas[0])).find((node) => !replicas.includes(node));
   const fit = all.filter((node) => (name === 'put' ? node !== next : shown.group[node - 1] === group));
