@@ -30,7 +30,9 @@ pub fn find(pattern: &Path) -> Vec<PathBuf> {
     }
     let options = MatchOptions { case_sensitive: !cfg!(windows), ..MatchOptions::new() };
     let matches = glob::glob_with(&escaped, options).into_iter().flatten().flatten();
-    matches.filter(|path| !is_hidden(path, pattern)).collect()
+    // `glob` lets `.*` match the folders `.` and `..`, which do not count as names.
+    let names = |path: &Path| path.components().filter(|part| matches!(part, Component::Normal(_))).count();
+    matches.filter(|path| names(path) == names(pattern) && !is_hidden(path, pattern)).collect()
 }
 
 /// Returns whether a part of `path` starts with a dot where `pattern` has none. `glob` has an option for this, but it

@@ -27,7 +27,7 @@ const DATAGRAM_PROTOCOLS: [&str; 9] =
 const IGNORED_TOPOLOGY: [&str; 5] = ["central", "redis", "dynamo", "cassandra", "riak"];
 
 /// The protocols whose `inject` takes no value.
-const INJECT_WITHOUT_VALUE: [&str; 3] = ["push-sum", "heartbeat", "heartbeats"];
+const INJECT_WITHOUT_VALUE: [&str; 4] = ["push-sum", "heartbeat", "heartbeats", "consul"];
 
 /// What to tell the user about a run that was saved with the program of an earlier run.
 #[cfg(any(feature = "cli", target_arch = "wasm32"))]
@@ -76,7 +76,7 @@ pub fn once_ignored_topology(protocol: &str) -> bool {
 }
 
 /// Replaces an ignored topology with the mesh that the run has always had. The nodes keep their names.
-fn drop_ignored_topology(setup: &mut Setup) {
+pub(crate) fn drop_ignored_topology(setup: &mut Setup) {
     if !once_ignored_topology(&setup.protocol) || Shape::parse(&setup.topology).is_err() {
         return;
     }

@@ -154,12 +154,14 @@ fn a_wildcard_skips_hidden_files_and_takes_brackets_literally() {
     lab.write("._week [3].gossip", "gossip 8; nodes 9");
     assert_eq!(lab.json("run --scenario '*week [3].g**'")["nodes"], 7);
     assert_eq!(lab.json("run --scenario './.*.gossip'")["nodes"], 9);
+    // As in a shell, the folders `.` and `..` do not match.
+    assert_eq!(lab.json("run --scenario '.*'")["nodes"], 9);
 }
 
 #[test]
 fn an_inject_that_takes_no_value_has_a_range() {
     let lab = Lab::new("inject-range");
-    for protocol in ["push-sum", "heartbeat", "heartbeats"] {
+    for protocol in ["push-sum", "heartbeat", "heartbeats", "consul"] {
         lab.write("range.gossip", format!("gossip 8; protocol {protocol}; nodes 6; at 1s inject 1 -5"));
         let digest = |flags: &str| lab.json(&format!("run {flags} --until 3s"))["digest"].as_str().unwrap().to_string();
         let range = digest(&format!("{protocol} -n 6 --at '1s inject 1-5'"));
