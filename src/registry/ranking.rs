@@ -4,6 +4,7 @@ use super::Registry;
 use crate::lab::unfinished::Ranking;
 use crate::settings::Setup;
 use crate::sim::command::{Command, Timed};
+use crate::sim::migration;
 
 impl Registry {
     /// Returns the ranking for the runs of a setup.
@@ -25,11 +26,12 @@ impl Registry {
         self.begin(&entry.default_setup()).is_ok_and(|run| run.status().believes)
     }
 
-    /// Returns a setup without the retired settings that the rows of an old sweep keep.
+    /// Returns a setup without the retired settings and the ignored topology that the rows of an old sweep keep.
     fn with_declared_settings(&self, setup: &Setup) -> Setup {
         let knobs = self.find(&setup.protocol).map(|entry| entry.knobs()).unwrap_or_default();
         let mut setup = setup.clone();
         setup.knobs.retain(|name, _| knobs.iter().any(|knob| knob.name == name));
+        migration::drop_ignored_topology(&mut setup);
         setup
     }
 }

@@ -42,6 +42,17 @@ fn a_file_without_a_column_has_no_unfinished_runs_in_it() {
     assert_eq!(lab.json("summarize saved.csv")[2]["rounds_to_all"], Value::Null);
 }
 
+#[test]
+fn an_ignored_topology_in_a_stored_sweep_hides_no_unfinished_run() {
+    let lab = Lab::new("slowest-ignored-topology");
+    lab.text("sweep redis -n 6 --at '3s kill 1' --until 22s --runs 10 --each runs.csv");
+    let cells = std::iter::once("topology").chain(std::iter::repeat("ring"));
+    let rows = lab.read("runs.csv").lines().zip(cells).map(|(row, cell)| format!("{cell},{row}\n")).collect::<String>();
+    lab.write("ring.csv", rows);
+    // Release 0.2.12 has a time for 4 of these runs.
+    assert_eq!(counts(&lab.json("summarize ring.csv"), "detect_all"), [4, 6]);
+}
+
 /// The counts of finished runs are those of release 0.2.12.
 #[test]
 fn a_time_is_unfinished_only_if_its_outcome_was_due() {
