@@ -133,6 +133,7 @@ pub const NOT_A_VALUE: &str = "expected a value, not a block";
 pub const NOT_A_DURATION: &str = "expected a duration such as 500ms or 1m30s";
 pub const NOT_MILLISECONDS: &str = "expected a whole number of milliseconds";
 pub const OUT_OF_RANGE: &str = "the value must be #";
+pub const YES_OR_NO: &str = "yes or no";
 pub const ZERO: &str = "a value of 0 cannot be simulated";
 pub const OVERRIDDEN: &str = "the input also sets it to #, which was used";
 pub const OTHER_VALUES: &str = "the input sets it to # different values, and only the last, #, was used";

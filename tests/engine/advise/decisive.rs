@@ -36,6 +36,7 @@ fn an_invalid_decisive_value_is_refused_in_every_product() {
     }
     assert_refused("cluster-enabled yes\ncluster-node-timeout 2*1000", "redis", "whose value cannot be used");
     assert_refused("cluster-enabled maybe", "redis", "cluster-enabled, whose value cannot be used");
+    assert_refused("cluster-enabled maybe", "redis", "the value must be yes or no");
     assert_refused(
         "{% if a %}\ncluster-node-timeout 2s\n{% else %}\ncluster-node-timeout 15000\n{% endif %}",
         "redis",

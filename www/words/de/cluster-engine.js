@@ -81,6 +81,7 @@ export default {
   'expected a duration such as 500ms or 1m30s': 'erwartet wird eine Dauer wie 500ms oder 1m30s',
   'expected a whole number of milliseconds': 'erwartet wird eine ganze Zahl von Millisekunden',
   'the value must be #': 'der Wert muss # sein',
+  'yes or no': 'yes oder no',
   'a value of 0 cannot be simulated': 'der Wert 0 lässt sich nicht simulieren',
   'the input also sets it to #, which was used': 'die Eingabe setzt auch den Wert #, der verwendet wurde',
   'the input sets it to # different values, and only the last, #, was used':

@@ -78,6 +78,7 @@ export default {
   'expected a duration such as 500ms or 1m30s': 'se esperaba una duración como 500ms o 1m30s',
   'expected a whole number of milliseconds': 'se esperaba un número entero de milisegundos',
   'the value must be #': 'el valor debe ser #',
+  'yes or no': 'yes o no',
   'a value of 0 cannot be simulated': 'el valor 0 no se puede simular',
   'the input also sets it to #, which was used': 'la entrada también le da el valor #, que es el utilizado',
   'the input sets it to # different values, and only the last, #, was used':

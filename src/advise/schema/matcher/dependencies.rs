@@ -88,7 +88,9 @@ impl Matcher<'_> {
     pub fn require(&mut self, setting: &str, value: &str, is_written: bool) {
         let has_value = |entry: &&Entry| !entry.value.is_empty() && !entry.is_unresolved();
         if boolean(value).is_some() && self.switch(setting).is_none() && self.find(setting).iter().any(has_value) {
-            self.refuse(setting, &fill(messages::OUT_OF_RANGE, &[&Kind::Switch.to_string()]));
+            // redis.conf takes neither `true` nor `false`.
+            let allowed = if value == "yes" { messages::YES_OR_NO.into() } else { Kind::Switch.to_string() };
+            self.refuse(setting, &fill(messages::OUT_OF_RANGE, &[&allowed]));
         }
         self.depend(Dependency::new(setting, value, is_written && self.off.is_none()).decisive());
     }
