@@ -49,7 +49,7 @@ pub enum ReplyKind {
     Answer,
     /// The node did not carry out the command.
     Refusal,
-    /// The command was passed on to this node, which will reply next.
+    /// The command was passed on to this node, which will reply next with the command's ID.
     Redirect(NodeId),
 }
 

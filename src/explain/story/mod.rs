@@ -245,8 +245,8 @@ impl StoryWriter {
         self.watch(context, Watch::new(line, 0..0, spec));
     }
 
-    /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts, share a line if they are
-    /// tracked together or if none of them has a result.
+    /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts that treat the disk alike,
+    /// share a line if they are tracked together or if none of them has a result.
     fn joins_last_line(&self, executed: &ExecutedCommand<'_>, action: &StoryAction) -> bool {
         let Some((index, last)) = self.lines.last() else { return false };
         let is_repeated = matches!(action.action, Some(QuestionAction::Kill | QuestionAction::Restart))
@@ -300,7 +300,7 @@ impl StoryWriter {
         self.joins.observe(context, activity, &mut self.lines);
         let has_request_ended = self.collect_requests(context.world);
         let has_answer = self.collect_answers(context);
-        // Polling every replica after each handler is too slow, so check only when the replicas are likely to have
+        // Checking every replica after each handler is too slow, so check only when the replicas are likely to have
         // converged.
         if has_request_ended || has_answer {
             self.losses.check_stores(context, &mut self.lines);

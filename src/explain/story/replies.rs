@@ -32,7 +32,6 @@ impl Awaited {
     /// Returns whether this command may still get a reply that cannot be confused with a later command's.
     fn may_get_reply(&self, world: &dyn World) -> bool {
         match self.redirect {
-            Some((_, StoryResult::Reply { is_dead_end: true, .. })) => false,
             Some((sender, _)) => world.is_undelivered(&|from, to, _| from == sender && self.nodes.contains(&to)),
             None => self.nodes.iter().any(|node| self.is_deferred && world.is_up(*node) || world.has_held_input(*node)),
         }
@@ -150,9 +149,6 @@ impl Replies {
         let input = (activity.input)();
         self.awaited.iter().position(|awaited| match (reply.command, &awaited.redirect, &input) {
             (Some(CommandId(command)), ..) => command == Some(awaited.command),
-            (None, Some((sender, _)), Input::Message(message)) => {
-                message.from == *sender && awaited.nodes.contains(node)
-            }
             (None, Some(_), _) => false,
             (None, None, Input::Command(command)) => *command == awaited.command,
             // A protocol that does not name the command is taken to answer the latest.

@@ -228,6 +228,10 @@ impl Watch {
             return if request.written.is_none() { CommandEffect::Defer } else { CommandEffect::Freeze };
         }
         if let Some(new) = executed.spec() {
+            // A restart that continues this series on a line of its own reports on all of the series' nodes.
+            if executed.is_series() && [new.action, old.action] == [Action::Restart; 2] && undoes(new, old) {
+                return CommandEffect::Discard;
+            }
             if is_update(new.action) && new.goal.replaces(&old.goal) {
                 if !was_stuck && adds_to(context.world, new, old) {
                     return CommandEffect::Continue;

@@ -4,7 +4,7 @@ use super::Millis;
 use super::entries::Entries;
 use super::knobs::Version;
 use super::slots::Claim;
-use crate::protocol::{Belief, Connection, MessageKind, NodeId, Shape, Update, Wire};
+use crate::protocol::{Belief, CommandId, Connection, MessageKind, NodeId, Shape, Update, Wire};
 use crate::time::Duration;
 use std::rc::Rc;
 
@@ -118,7 +118,7 @@ pub enum Message {
     /// A TCP SYN. `Accept` is the SYN-ACK.
     Connect,
     Accept,
-    PingKind(PingKind, Header, Gossip),
+    Heartbeat(PingKind, Header, Gossip),
     /// Announces that these nodes are FAIL. Stands for one packet per node, all sent together.
     Fail(Header, Rc<[NodeId]>),
     /// A replica's vote request. The flag marks a manual failover, for which the master need not have failed.
@@ -128,8 +128,8 @@ pub enum Message {
     Update(Header, NodeId, u32),
     /// MFSTART: a replica asks its master to pause writes for a manual failover.
     StartHandover(Header),
-    /// A redirected client request: the key's slot, and the number of redirections so far.
-    Query(u16, u8),
+    /// A redirected client request: the key's slot, the number of redirections so far, and the command that it is for.
+    Query(u16, u8, CommandId),
     /// A master's ping on the replication stream, with its replication offset.
     Stream(u32),
     /// A message that `PUBLISH` sends to all subscribers.
@@ -178,7 +178,7 @@ impl Message {
         match self {
             Self::Connect => Connection::CONTROL_SEGMENT,
             Self::Accept => Connection::CONTROL_SEGMENT.reply(),
-            Self::PingKind(PingKind::Pong, ..) => LINK.reply(),
+            Self::Heartbeat(PingKind::Pong, ..) => LINK.reply(),
             Self::Stream(_) => REPLICATION,
             Self::Query(..) => LINK.channel(2),
             _ => LINK.nagle(version < Version::Valkey81),
@@ -188,7 +188,7 @@ impl Message {
     /// Returns the message's kind and size on the wire.
     pub fn wire(&self) -> Wire {
         let (kind, payload) = match self {
-            Self::PingKind(ping_kind, _, Gossip { rumors, suspects, bans, .. }) => {
+            Self::Heartbeat(ping_kind, _, Gossip { rumors, suspects, bans, .. }) => {
                 let kind = match ping_kind {
                     PingKind::Ping => 0,
                     PingKind::Pong | PingKind::Announcement => 1,

@@ -303,12 +303,12 @@ impl Protocol for Redis {
                 ctx.send(from, Message::Accept);
             }
             Message::Accept => self.connected(node, ctx, from),
-            Message::PingKind(ping_kind, header, gossip) => {
+            Message::Heartbeat(ping_kind, header, gossip) => {
                 let is_known = self.read_header(node, ctx, from, header);
                 self.greeted(node, ctx, from, *ping_kind, header, gossip, is_known);
             }
-            Message::Query(slot, moves) => self.look_up(node, ctx, *slot, *moves),
-            Message::Stream(offset) => self.last_replicated(node, ctx, from, *offset),
+            &Message::Query(slot, moves, command) => self.look_up(node, ctx, slot, moves, command),
+            Message::Stream(offset) => self.record_replication(node, ctx, from, *offset),
             Message::Fail(header, _)
             | Message::AskVote(header, _)
             | Message::Vote(header)
@@ -362,7 +362,7 @@ impl Protocol for Redis {
 
     fn wire(&self, message: &Message) -> Wire {
         let mut wire = message.wire();
-        if self.config.version >= knobs::Version::Redis72 && matches!(message, Message::PingKind(..)) {
+        if self.config.version >= knobs::Version::Redis72 && matches!(message, Message::Heartbeat(..)) {
             wire.payload += message::SHARD;
         }
         wire

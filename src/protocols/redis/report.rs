@@ -75,7 +75,7 @@ impl Reporter<Self> for Redis {
         let member = |node, belief| Row::member(node, belief, None);
         Some(match message {
             Message::Connect | Message::Accept => Card::titled("TCP handshake"),
-            Message::PingKind(_, header, gossip) => {
+            Message::Heartbeat(_, header, gossip) => {
                 let suspects = gossip.suspects.iter().map(|name| member(name.node(), Belief::Suspect));
                 let others = gossip.rumors.iter().map(|rumor| member(rumor.name.node(), rumor.belief()));
                 header.card().with(suspects.chain(others))
@@ -85,7 +85,7 @@ impl Reporter<Self> for Redis {
             Message::Update(_, owner, epoch) => {
                 Card::new([Row::detail("Owner", format!("node {owner}")), Row::detail("Config epoch", epoch)])
             }
-            Message::Query(slot, _) => Card::new([Row::detail("Hash slot", slot)]),
+            Message::Query(slot, ..) => Card::new([Row::detail("Hash slot", slot)]),
             Message::Stream(offset) => Card::new([Row::detail("Replication offset", offset)]),
             Message::Publish(_, update) => Card::new([Row::update(*update)]),
         })

@@ -19,7 +19,7 @@ pub struct State {
     pub masters: u32,
     /// The number of masters with slots that are neither PFAIL nor FAIL.
     reachable: u32,
-    /// Whether each slot has a master that has not failed, or else `full-coverage` is off.
+    /// Whether each slot has a master that has not failed, or else `require-full-coverage` is off.
     covered: bool,
     /// When the process started. `minority` is when it last failed to reach a majority of masters.
     began: Millis,

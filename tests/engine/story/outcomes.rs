@@ -26,6 +26,11 @@ fn a_restart_says_that_the_disk_was_lost() {
 fn restarts_with_and_without_a_disk_have_separate_lines() {
     let lines = replay_until("6s", "protocol rumor; nodes 4; at 1s kill 1-2; at 2s restart 1 empty; at 3s restart 2");
     assert_eq!(lines[1..], ["Restarted node 1 empty", "Restarted node 2"]);
+    // Both restarts are tracked together, so only the second line has a result.
+    let scenario = "protocol swim; nodes 6; at 1s kill 2-3; at 60s restart 2; at 60s restart 3 empty";
+    let lines = replay_until("70s", scenario);
+    assert_eq!(lines[1], "Restarted node 2");
+    assert!(lines[2].contains("4 of 4 nodes considered nodes 2 and 3 alive"), "{lines:?}");
 }
 
 #[test]
@@ -54,6 +59,12 @@ fn a_read_that_is_redirected_to_a_dead_master_has_failed() {
         let result = serde_json::to_value(&story(&*run).lines[1].result).unwrap();
         assert_eq!(result["is_dead_end"], true, "at {millis} ms");
     }
+}
+
+#[test]
+fn a_redirected_read_that_outlasts_a_partition_is_answered() {
+    let lines = replay_until("12s", "protocol redis; nodes 6; at 4s isolate 2; at 4.1s get 6; at 4.5s heal");
+    assert!(lines[1].ends_with("node 2 replied “OK, slot 8058 is served here”"), "{lines:?}");
 }
 
 #[test]
