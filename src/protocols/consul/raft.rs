@@ -7,7 +7,6 @@
 //! There is no log: a leader that is in contact with a quorum applies a write immediately and then replicates it.
 
 use super::datacenters::Pool;
-use super::lookups::LookupRequest;
 use super::rpc::jitter;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
@@ -141,7 +140,7 @@ impl Raft {
 
     fn send(&self, ctx: &mut Ctx<'_>, to: NodeId, message: RaftMessage) {
         if to != ctx.me {
-            ctx.send(to, Message::Ask(LookupRequest::raft(self.term, message)));
+            ctx.send(to, Message::Raft { term: self.term, message });
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::catalog::{Entry, Health};
 use super::datacenters::Pool;
-use super::lookups::{ASK, LookupRequest};
+use super::lookups::ASK;
 use super::raft::RaftMessage;
 use super::{Commons, Consul, FORCE_LEAVE, Message, Node, listing};
 use crate::belief::Countdown;
@@ -135,14 +135,13 @@ impl Reporter<Self> for Consul {
                 Card::new(rows).with([Row::detail("Catalog index", index)])
             }
             Message::Behind => Card::titled("Send me everything you have."),
-            Message::Ask(LookupRequest { raft: Some((term, message)), .. }) => Card::new([Row::detail("Term", term)])
-                .with(match message {
-                    RaftMessage::Heartbeat { index, .. } | RaftMessage::RequestVote { progress: (_, index) } => {
-                        Some(Row::detail("Catalog index", index))
-                    }
-                    RaftMessage::Vote { granted } => Some(Row::detail("Vote granted", granted)),
-                    RaftMessage::Ack => None,
-                }),
+            Message::Raft { term, message } => Card::new([Row::detail("Term", term)]).with(match message {
+                RaftMessage::Heartbeat { index, .. } | RaftMessage::RequestVote { progress: (_, index) } => {
+                    Some(Row::detail("Catalog index", index))
+                }
+                RaftMessage::Vote { granted } => Some(Row::detail("Vote granted", granted)),
+                RaftMessage::Ack => None,
+            }),
             Message::Ask(asked) => {
                 Card::new([Row::detail("Service", asked.service), Row::detail("Datacenter", asked.datacenter + 1)])
             }

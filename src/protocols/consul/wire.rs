@@ -28,14 +28,13 @@ impl Consul {
         match message {
             Message::Lan(packet) => self.lans[self.datacenters.of(node.me)].connection(&node.lan, packet),
             Message::Wan(packet) => self.wan.connection(node.wan.as_deref().unwrap_or(&node.lan), packet),
-            Message::Register { .. } => RPC,
+            Message::Register { .. } | Message::Ask(_) => RPC,
             Message::Registered { .. } | Message::LookupOutcome(_) => RPC.reply(),
             Message::Replicate { .. } => REPLICATION,
             Message::Behind => REPLICATION.reply(),
-            Message::Ask(asked) => match asked.raft {
-                None => RPC,
-                Some((_, RaftMessage::Heartbeat { .. } | RaftMessage::RequestVote { .. })) => RAFT,
-                Some((_, RaftMessage::Ack | RaftMessage::Vote { .. })) => RAFT.reply(),
+            Message::Raft { message, .. } => match message {
+                RaftMessage::Heartbeat { .. } | RaftMessage::RequestVote { .. } => RAFT,
+                RaftMessage::Ack | RaftMessage::Vote { .. } => RAFT.reply(),
             },
         }
     }
@@ -57,12 +56,12 @@ impl Consul {
                 call(2, entries.len(), entries.iter().any(|(_, entry)| entry.version > 0))
             }
             Message::Behind => call(3, 0, false),
-            Message::Ask(asked) => match asked.raft {
-                None => call(4, 0, false),
-                Some((_, RaftMessage::Heartbeat { .. })) => call(2, 0, false),
-                Some((_, RaftMessage::Ack)) => call(6, 0, false),
-                Some((_, RaftMessage::RequestVote { .. })) => call(7, 0, false),
-                Some((_, RaftMessage::Vote { .. })) => call(8, 0, false),
+            Message::Ask(_) => call(4, 0, false),
+            Message::Raft { message, .. } => match message {
+                RaftMessage::Heartbeat { .. } => call(2, 0, false),
+                RaftMessage::Ack => call(6, 0, false),
+                RaftMessage::RequestVote { .. } => call(7, 0, false),
+                RaftMessage::Vote { .. } => call(8, 0, false),
             },
             Message::LookupOutcome(found) => {
                 call(5, found.named.len(), found.named.iter().any(|named| named.version > 0))
