@@ -57,7 +57,7 @@ pub fn format_line<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line:
     let is_takeover = matches!(line.event, Event::Node(NodeEvent::TookOver { .. }));
     let elects = is_takeover && protocol.reporter().leadership(run.node(line.node)).is_some();
     let context = LogContext {
-        crashed: P::INFO.crashed,
+        crashed: protocol.info().crashed,
         places,
         elects,
         messages: &protocol.messages(),
