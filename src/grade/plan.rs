@@ -7,7 +7,8 @@ use crate::settings::Setup;
 use crate::time::{Duration, Instant, parse_duration};
 use rand::seq::SliceRandom;
 
-/// A builder for one test run. Its RNG depends on the run's seed, so different nodes write and crash in each run.
+/// A builder for one test run, which ends after its last requirement. Its RNG depends on the run's seed, so different
+/// nodes write and crash in each run.
 pub struct Plan {
     /// The number of nodes.
     pub nodes: u32,
@@ -94,13 +95,8 @@ impl Plan {
         }
     }
 
-    /// Requires `property` to hold at `at` seconds. The run ends after its last requirement.
-    pub(super) fn check(&mut self, at: f64, property: Property) {
-        self.check_within(at, at, property);
-    }
-
     /// Requires `property` to hold at some check between `from` and `to` seconds. It is checked once per second.
-    pub(super) fn check_within(&mut self, from: f64, to: f64, property: Property) {
+    pub(super) fn require_within(&mut self, from: f64, to: f64, property: Property) {
         self.requirements.push(Requirement::new(seconds(from), seconds(to), Timing::Eventually, property));
     }
 
@@ -126,6 +122,7 @@ impl Plan {
         self.requirements.last_mut().expect("a requirement comes first").is_probabilistic = true;
     }
 
+    /// Requires `property` to hold at `at` seconds.
     pub(super) fn require(&mut self, at: f64, property: Property) {
         self.require_during(at, at, property);
     }

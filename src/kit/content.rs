@@ -290,7 +290,7 @@ impl Merged {
             (Self::Union(set), Order::Inject) => _ = set.add(by.value()),
             (Self::Counter(counter), Order::Inject) => counter.add(node, 1),
             (Self::Counter(counter), Order::Remove) => counter.add(node, -1),
-            (Self::OrSet(set), Order::Inject) => set.add_distinct(node, by.value()),
+            (Self::OrSet(set), Order::Inject) => set.add(node, by.value()),
             (Self::OrSet(set), Order::Remove) => {
                 set.elements().into_iter().for_each(|value| _ = set.remove(value));
             }

@@ -19,16 +19,11 @@ pub struct OrSet {
 }
 
 impl OrSet {
-    /// Adds `value` with a new dot even if it is present, so that it survives concurrent removals.
+    /// Adds `value` with a new dot even if it is present, so that it survives concurrent removals. Other nodes'
+    /// additions of the same value stay.
     ///
     /// Only `node` itself may add under its ID.
     pub fn add(&mut self, node: Node, value: Value) {
-        self.remove(value);
-        self.add_distinct(node, value);
-    }
-
-    /// Like [`add`](Self::add), but keeps other nodes' additions of the same value.
-    pub(crate) fn add_distinct(&mut self, node: Node, value: Value) {
         self.added.retain(|dot, held| (dot.node, *held) != (node, value));
         self.added.insert(self.seen.advance(node), value);
     }

@@ -1,12 +1,12 @@
 //! Deletion by tombstones, which spread like updates and expire after a grace period.
 //!
 //! Dropping an entry does not delete it, because any replica that still has it brings it back. So a deletion writes a
-//! tombstone, which wins like any newer version. Tombstones are purged after a grace period, and a replica that was
-//! away for longer then resurrects the entry (Demers et al. 1987, section 2: death certificates; Cassandra's
-//! `gc_grace_seconds` is 10 days).
+//! tombstone, which wins like any newer version. A [table](super::table::Table::purge) purges tombstones after a
+//! grace period, and a replica that was away for longer then resurrects the entry (Demers et al. 1987, section 2: death
+//! certificates; Cassandra's `gc_grace_seconds` is 10 days).
 
 use super::{COUNTER_BYTES, Merge, VALUE_BYTES, Value};
-use crate::time::{Duration, Instant};
+use crate::time::Instant;
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -41,13 +41,6 @@ impl Store {
             self.put(key, Cell::Deleted(now));
         }
         live
-    }
-
-    /// Removes the tombstones that are older than `grace`, and returns how many it removed.
-    pub fn purge(&mut self, now: Instant, grace: Duration) -> usize {
-        let before = self.0.len();
-        self.0.retain(|_, (_, cell)| !matches!(cell, Cell::Deleted(at) if now.since(*at) > grace));
-        before - self.0.len()
     }
 
     /// Returns the value of `key`, or `None` if it is absent or deleted.
@@ -103,6 +96,7 @@ impl fmt::Display for Store {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::time::Duration;
 
     const DAY: Duration = Duration::from_secs(86_400);
 
@@ -120,20 +114,11 @@ mod tests {
     }
 
     #[test]
-    fn within_the_grace_period_the_marker_wins() {
+    fn a_tombstone_wins_over_the_value_that_it_deleted() {
         let (mut here, mut away) = deleted_while_one_was_away();
-        assert_eq!(here.purge(day(10), DAY * 10), 0);
         away.merge(&here);
         here.merge(&away);
         assert_eq!((here.get(1), away.get(1)), (None, None));
-    }
-
-    #[test]
-    fn deleted_data_reappears_if_a_node_restarts_after_the_grace_period() {
-        let (mut here, away) = deleted_while_one_was_away();
-        assert_eq!(here.purge(day(11), DAY * 10), 1);
-        assert!(here.merge(&away));
-        assert_eq!(here.get(1), Some(7));
     }
 
     #[test]

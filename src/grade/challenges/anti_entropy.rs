@@ -20,7 +20,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 2,
             plan: |plan| {
                 plan.write(3, 1.0, 5.0);
-                plan.check(30.0, Property::AllKnow);
+                plan.require(30.0, Property::AllKnow);
             },
         },
         Row {
@@ -34,7 +34,7 @@ pub const CHALLENGE: Challenge = Challenge {
                 plan.write(10, 1.0, 9.0);
                 let (victim, crash) = (plan.random_node(), plan.between(3.0, 8.0));
                 plan.outage(victim, crash, crash + 2.0);
-                plan.check(12.0, Property::NothingInvented);
+                plan.require(12.0, Property::NothingInvented);
             },
         },
         Row {
@@ -45,7 +45,7 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.set("loss", "33%");
                 plan.write(6, 1.0, 8.0);
-                plan.check(60.0, Property::AllKnow);
+                plan.require(60.0, Property::AllKnow);
             },
         },
         Row {
@@ -86,7 +86,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 4,
             plan: |plan| {
                 plan.write(3, 0.2, 1.0);
-                plan.check_within(5.0, 60.0, Property::AllKnow);
+                plan.require_within(5.0, 60.0, Property::AllKnow);
             },
         },
         Row {
@@ -101,7 +101,7 @@ pub const CHALLENGE: Challenge = Challenge {
                 plan.set("loss", "20%");
                 (1..=plan.nodes).for_each(|node| plan.at(1.0 + f64::from(node) / 10.0, &format!("inject {node}")));
                 plan.write(5, 4.0, 5.0);
-                plan.check_within(30.0, 50.0, Property::AllKnow);
+                plan.require_within(30.0, 50.0, Property::AllKnow);
                 plan.require(60.0, Property::MeanMessageSize(Duration::from_secs(20), 150));
                 let (victim, crash) = (plan.random_node(), plan.between(60.0, 75.0));
                 plan.outage(victim, crash, crash + 5.0);

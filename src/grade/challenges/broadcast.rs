@@ -37,7 +37,7 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.set("latency", "100ms");
                 plan.write(100, 2.0, 12.0);
-                plan.check(15.0, Property::AllKnow);
+                plan.require(15.0, Property::AllKnow);
                 plan.require(15.0, Property::MessagesPerWrite(MESSAGES));
             },
         },

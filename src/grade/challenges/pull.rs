@@ -18,7 +18,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 2,
             plan: |plan| {
                 plan.write(3, 1.0, 5.0);
-                plan.check(25.0, Property::AllKnow);
+                plan.require(25.0, Property::AllKnow);
                 plan.require(25.0, Property::OnlyPull);
             },
         },
@@ -30,7 +30,7 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.set("loss", "33%");
                 plan.write(6, 1.0, 8.0);
-                plan.check(70.0, Property::AllKnow);
+                plan.require(70.0, Property::AllKnow);
                 plan.require(70.0, Property::OnlyPull);
             },
         },
@@ -41,7 +41,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 2,
             plan: |plan| {
                 plan.write(3, 1.0, 3.0);
-                plan.check(30.0, Property::AllKnow);
+                plan.require(30.0, Property::AllKnow);
                 plan.require(30.0, Property::OnlyPull);
             },
         },
