@@ -16,7 +16,7 @@ const NOUNS = {
 };
 /** @type {Record<string, string>} */
 const ATTEMPTS = {
-  inject: 'Einspeisen',
+  inject: 'Eingeben',
   remove: 'Löschen',
   kill: 'Ausschalten',
   restart: 'Neustart',
@@ -79,7 +79,7 @@ export const storyLines = {
   open: 'Den Verlauf anzeigen',
 
   actions: {
-    inject: (a) => `${a.value || 'Update'} ${place(a)} eingespeist`,
+    inject: (a) => `${a.value || 'Update'} ${place(a)} eingegeben`,
     write: (a) => `${a.value || 'Wert'} ${place(a)} ${a.isItem ? 'hinzugefügt' : 'geschrieben'}`,
     remove: (a) => `${a.value || 'Wert'} ${place(a)} gelöscht`,
     read: (a) => `Gelesen ${place(a)}`,

@@ -62,7 +62,7 @@ export default {
   hash: 'ein Hash (die ersten 3 Hex-Ziffern)',
   folded: 'ausgelassener Teilbaum',
   skipped: 'gleich',
-  noGraph: 'Noch nichts zu sehen. Speise zuerst ein Update ein.',
+  noGraph: 'Noch nichts zu sehen. Gib zuerst ein Update ein.',
   editHint: 'Von Knoten zu Knoten ziehen: verbinden oder trennen.',
   linkHandle: (/** @type {number} */ node) =>
     `Knoten ${node} verbinden: Eingabetaste hier, dann auf einem anderen Knoten`,

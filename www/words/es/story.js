@@ -17,7 +17,7 @@ const NOUNS = {
 };
 /** @type {Record<string, string>} */
 const ATTEMPTS = {
-  inject: 'inyectar en',
+  inject: 'contar algo en',
   remove: 'borrar el valor en',
   kill: 'apagar',
   restart: 'reiniciar',
@@ -93,7 +93,7 @@ export const storyLines = {
   open: 'Mostrar la historia de la simulación',
 
   actions: {
-    inject: (a) => `Inyección ${a.value ? `de ${a.value} ` : ''}${place(a)}`,
+    inject: (a) => `Se contó ${a.value || 'algo'} ${place(a)}`,
     write: (a) => `${a.isItem ? 'Se añadió' : 'Se escribió'} ${a.value || 'un valor'} ${place(a)}`,
     remove: (a) => `Se borró ${a.value || 'el valor'} ${place(a)}`,
     read: (a) => `Lectura ${place(a)}`,

@@ -62,7 +62,7 @@ export default {
   hash: 'un hash (3 primeras cifras hex)',
   folded: 'subárbol omitido',
   skipped: 'se omite',
-  noGraph: 'Aún no hay nada. Inyecta primero una actualización.',
+  noGraph: 'Aún no hay nada. Cuenta algo primero.',
   editHint: 'Arrastra entre dos nodos para añadir o quitar un enlace.',
   linkHandle: (/** @type {number} */ node) => `Enlazar el nodo ${node}: pulsa Intro aquí y luego en otro nodo`,
 };
