@@ -1,6 +1,6 @@
 //! Formats, as text and as JSON, how the cluster reacted to a run's latest action.
 //!
-//! See [`questions`](crate::explain) for the terms *question*, *subject* and *answer*.
+//! See [`explain`](crate::explain) for the terms *question*, *subject* and *answer*.
 
 use super::args::PlanArgs;
 use crate::explain::{

@@ -193,19 +193,19 @@ impl Frame {
 
     fn add_nodes<P: Protocol>(&mut self, simulation: &Simulation<P, Recorder>) {
         let nodes = simulation.settings().nodes as usize;
-        let story = simulation.observer().watched_spread();
+        let spread = simulation.observer().watched_spread();
         let interval = simulation.interval();
         for index in 0..nodes {
             let node = NodeId::at(index);
-            let knowledge = story.map(|story| simulation.knowledge(node, story.update));
-            let heard = story.map_or(Instant::NEVER, |story| story.heard[index]);
+            let knowledge = spread.map(|spread| simulation.knowledge(node, spread.update));
+            let heard = spread.map_or(Instant::NEVER, |spread| spread.heard[index]);
             let mut state = if simulation.is_up(node) { bits::UP } else { 0 };
             state |= match knowledge {
                 None | Some(Knowledge::Susceptible) => 0,
                 Some(Knowledge::Removed) => bits::KNOWS,
                 Some(Knowledge::Infective) => bits::KNOWS | bits::SPREADING,
             };
-            if state & bits::KNOWS > 0 && story.is_some_and(|story| story.repaired[index]) {
+            if state & bits::KNOWS > 0 && spread.is_some_and(|spread| spread.repaired[index]) {
                 state |= bits::REPAIRED;
             }
             let round = match heard {
@@ -228,8 +228,8 @@ impl Frame {
             self.group.push(simulation.group(node) as u8);
             self.heard_round.push(round);
             self.heard_at.push(if heard == Instant::NEVER { f64::NAN } else { heard.micros() as f64 });
-            self.times_heard.push(story.map_or(0, |story| story.times[index]));
-            self.parent.push(story.map_or(0, |story| story.parent[index].number()));
+            self.times_heard.push(spread.map_or(0, |spread| spread.times[index]));
+            self.parent.push(spread.map_or(0, |spread| spread.parent[index].number()));
         }
     }
 

@@ -314,7 +314,7 @@ impl<P: Protocol> Engine for Run<P> {
     fn status(&self) -> Status {
         let run = self.present();
         let tally = run.tally();
-        let watched = run.observer().watched_spread().map(|story| story.update).unwrap_or_default();
+        let watched = run.observer().watched_spread().map(|spread| spread.update).unwrap_or_default();
         let settings = run.settings();
         Status {
             now: run.now().micros() as f64,
@@ -375,8 +375,8 @@ impl<P: Protocol> Engine for Run<P> {
         let run = self.present();
         exists(node, run.settings().nodes)?;
         let view = injected_text::view(run, node);
-        let story = run.observer().watched_spread();
-        let heard = story.map(|story| story.heard[node.index()]).filter(|at| *at != Instant::NEVER);
+        let spread = run.observer().watched_spread();
+        let heard = spread.map(|spread| spread.heard[node.index()]).filter(|at| *at != Instant::NEVER);
         Ok(NodeView {
             node,
             up: run.is_up(node),
@@ -388,8 +388,8 @@ impl<P: Protocol> Engine for Run<P> {
             fault: run.fault(node).map(str::to_string),
             neighbours: run.topology().neighbours(node).take(LISTED_NEIGHBORS).collect(),
             degree: run.topology().degree(node),
-            parent: story.map_or(NodeId::NOBODY, |story| story.parent[node.index()]),
-            times_heard: story.map_or(0, |story| story.times[node.index()]),
+            parent: spread.map_or(NodeId::NOBODY, |spread| spread.parent[node.index()]),
+            times_heard: spread.map_or(0, |spread| spread.times[node.index()]),
             heard_at: heard.map(|at| at.micros() as f64),
         })
     }

@@ -65,7 +65,7 @@ impl Timeline {
 
     fn new(world: &dyn World) -> Self {
         let mut timeline = Self::default();
-        timeline.count_views(world);
+        timeline.refresh_cluster_facts(world);
         if let Some(opening) = raise::opening(world) {
             timeline.show(world, timeline.begin(world, opening), None);
         }
@@ -73,7 +73,7 @@ impl Timeline {
     }
 
     /// Refreshes the cached facts about the cluster that only a command can change.
-    fn count_views(&mut self, world: &dyn World) {
+    fn refresh_cluster_facts(&mut self, world: &dyn World) {
         self.sides = Sides::of(world);
         self.has_elections = world.nodes().any(|node| world.leadership(node).is_some());
     }
@@ -248,7 +248,7 @@ impl Timeline {
             self.replies.push(Reply { at: micros(world.now()), node: *node, text: reply.text.to_string() });
         }
         if self.before.is_some() {
-            self.count_views(world);
+            self.refresh_cluster_facts(world);
             self.since_command = rule::SinceCommand::new(world);
         } else if activity.is_local {
             self.since_command.observe(world, activity.node);

@@ -30,19 +30,19 @@ pub(crate) fn table<T: Copy, V: Payload>(table: &Table<T, V>, keys: Keys) -> Car
 
 /// Returns a card with one row per update. Under a merge rule, it shows the merged value, with the updates as details.
 pub(crate) fn updates<V: Payload>(entries: &[UpdateEntry<V>], keys: Keys) -> Card {
-    let row = |entries: &UpdateEntry<V>| {
-        let row = Row::update_in(entries.update, keys.slot(entries.update.version));
-        let items = match entries.payload.merged() {
+    let row = |entry: &UpdateEntry<V>| {
+        let row = Row::update_in(entry.update, keys.slot(entry.update.version));
+        let items = match entry.payload.merged() {
             None => return row,
             Some(Merged::Counter(counter)) => {
-                let (added, subtracted) = counter.sums(entries.update.subject.number());
+                let (added, subtracted) = counter.sums(entry.update.subject.number());
                 vec![Item::literal(format!("+{added}")), Item::literal(format!("-{subtracted}"))]
             }
             Some(_) => Vec::new(),
         };
         Row { section: Section::Details, items, ..row }
     };
-    let value = content::sum(entries.iter().map(|entries| &entries.payload));
+    let value = content::sum(entries.iter().map(|entry| &entry.payload));
     Card::new(value.map(|value| merged(&value, entries)).unwrap_or_default()).with(entries.iter().map(row))
 }
 

@@ -41,8 +41,8 @@ pub(crate) fn elements<V: Payload>(sum: &Merged, entries: &[UpdateEntry<V>]) -> 
 /// Returns a table's merged value as text, or `None` if there is no merge rule or no write.
 pub(crate) fn value_text<T: Copy, V: Payload>(table: &Table<T, V>) -> Option<String> {
     let sum = content::sum(table.rows().iter().map(|row| &row.payload))?;
-    let entry = Vec::from_iter(table.rows().iter().map(|row| row.entry()));
-    let labels = Vec::from_iter(elements(&sum, &entry).into_iter().map(|(writer, value)| label(writer, value)));
+    let entries = Vec::from_iter(table.rows().iter().map(|row| row.entry()));
+    let labels = Vec::from_iter(elements(&sum, &entries).into_iter().map(|(writer, value)| label(writer, value)));
     Some(match &sum {
         Merged::Union(_) => format!("{{{}}}", labels.join(" ")),
         Merged::OrSet(set) => format!("{{{}}} seen {}", labels.join(" "), set.seen()),

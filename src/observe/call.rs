@@ -50,10 +50,10 @@ pub struct LineValue {
     /// | `from`, `to` | the sender or receivers | the latest update carried, if any | |
     /// | `nodes` | any | | |
     /// | `newer`, `stored` | | the new update, then the one that it replaces, if any | their versions |
-    /// | `known` | | the update that is not newer, if identified | if marked, its version and the one held |
+    /// | `known` | the subjects, if any | the update that is not newer | its version and the one held |
     /// | `belief` | its subjects | the belief | |
-    /// | `change` | the subjects, if any | | the first variable's old value if it changed, and its new value |
-    /// | `share` | the subject, if any | | the part and the whole |
+    /// | `change` | the subjects, if any | | the old value if it changed, and the new value |
+    /// | `share` | the subjects, if any | | the part and the whole |
     /// | `numbers`, `durations` | the subjects, if any | the operator, such as `>=` | its two sides; times in microseconds |
     /// | `flag` | | `True` or `False` | |
     /// | `elapsed` | | | microseconds |

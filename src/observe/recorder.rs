@@ -201,8 +201,8 @@ impl Recorder {
 
     /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
-        let spread = size_of::<Instant>() + size_of::<NodeId>() + 2 + 1;
-        self.spreads.len() * spread * self.nodes as usize
+        let bytes_per_node = size_of::<Instant>() + size_of::<NodeId>() + 2 + 1;
+        self.spreads.len() * bytes_per_node * self.nodes as usize
             + self.flights.size()
             + self.log.len() * size_of::<Line>()
             + self.loads.len() * (size_of::<Load>() + size_of::<u32>())
@@ -213,7 +213,7 @@ impl Recorder {
             + self.accusations.size()
     }
 
-    fn story_in_view(&mut self) -> Option<&mut UpdateSpread> {
+    fn watched_spread_mut(&mut self) -> Option<&mut UpdateSpread> {
         match self.watch {
             None => self.spreads.back_mut(),
             Some(watched) => self.spreads.iter_mut().find(|spread| spread.update == watched),
@@ -228,7 +228,7 @@ impl Recorder {
             let load = &mut loads[to.index()];
             *load = Load { messages: load.messages + 1, bytes: load.bytes.saturating_add(*bytes) };
         }
-        let Some(times) = self.story_in_view().map(|spread| &mut spread.times[..]) else { return };
+        let Some(times) = self.watched_spread_mut().map(|spread| &mut spread.times[..]) else { return };
         for (to, ..) in messages.iter().filter(|(.., carries)| *carries) {
             times[to.index()] = times[to.index()].saturating_add(1);
         }

@@ -412,7 +412,7 @@ pub enum Start {
 
 /// The priority of a message that [`Protocol::defer`] has deferred.
 ///
-/// A node handles urgent messages first. Within a priority, it handles the newest first.
+/// A node handles high-priority messages first. Within a priority, it handles the newest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum Priority {

@@ -253,8 +253,7 @@ fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, entry: UpdateEntry, fr
     true
 }
 
-/// Checks this node's own writes against the master's table, which `holds` tests. Marks the missing ones for resending,
-/// and unmarks the others.
+/// Checks this node's own writes against the master's table, which `holds` tests. Only the missing ones are resent.
 fn confirm(node: &mut Node, ctx: &mut Context<'_, Central>, holds: impl Fn(Update) -> bool) {
     let me = ctx.me;
     for row in node.table.rows_mut().iter_mut().filter(|row| row.state || row.update.subject == me) {

@@ -228,9 +228,9 @@ impl Protocol for GossipedHeartbeats {
     }
 
     fn wire(&self, list: &List) -> Wire {
-        let entry = list.iter().filter(|count| count.beats > 0).count() as u32;
+        let members = list.iter().filter(|count| count.beats > 0).count() as u32;
         let written = list.iter().filter(|count| count.beats > 0 && count.written > 0).count() as u32;
-        Wire { kind: 0, payload: ENTRY * entry + WRITTEN * written, tells: written > 0, opens: true, stream: false }
+        Wire { kind: 0, payload: ENTRY * members + WRITTEN * written, tells: written > 0, opens: true, stream: false }
     }
 
     fn carries(&self, list: &List, update: Update) -> bool {

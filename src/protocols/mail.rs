@@ -189,11 +189,11 @@ impl Protocol for Mail {
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {
-        let entry = match message {
+        let entries = match message {
             Message::Mail(entry) => std::slice::from_ref(entry),
             Message::Repair(message) => message.updates(),
         };
-        entry.iter().any(|entry| entry.update.covers(update))
+        entries.iter().any(|entry| entry.update.covers(update))
     }
 
     fn knowledge(&self, node: &Replica, update: Update) -> Knowledge {

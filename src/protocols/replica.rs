@@ -76,19 +76,19 @@ impl Replicas {
         &self,
         replica: &mut Replica,
         ctx: &mut Context<'_, P>,
-        entry: &[UpdateEntry<Content>],
+        entries: &[UpdateEntry<Content>],
         (from, means): (NodeId, Means),
         purge: P::Timer,
     ) {
         let mut needed = false;
-        for entry in entry {
+        for entry in entries {
             let learned = self.learn(replica, ctx, entry, (from, means), purge);
             if learned || self.learned_this_round(replica, entry.update, ctx.sync_round) {
                 needed = true;
                 ctx.note(Note::Needed(entry.update));
             }
         }
-        if !needed && !entry.is_empty() {
+        if !needed && !entries.is_empty() {
             ctx.knew_it();
         }
     }

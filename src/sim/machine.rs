@@ -5,13 +5,13 @@
 //! queue up and delay later ones. This model costs nothing until a setting or a command enables it.
 //!
 //! ```text
-//!            inbox, oldest first        what a protocol puts aside, newest first
-//!   link ──▶ ░░░░░░░░░░░░░░░░░ ─ read ─▶ urgent ░░░░░  ─▶ handled when the inbox is empty
-//!                                 │      plain  ░░░░░  ─▶ handled when nothing urgent is left
+//!            inbox, oldest first        what a protocol defers, newest first
+//!   link ──▶ ░░░░░░░░░░░░░░░░░ ─ read ─▶ high   ░░░░░  ─▶ handled when the inbox is empty
+//!                                 │      normal ░░░░░  ─▶ handled when no high-priority part is left
 //!                                 └─▶ the rest is handled at once
 //! ```
 //!
-//! Reading a message from the inbox takes one processing time, and so does handling each deferred (put-aside) part. The
+//! Reading a message from the inbox takes one processing time, and so does handling each deferred part. The
 //! `inbox` setting is the capacity of each of the three queues.
 
 use crate::knob::{Kind, Knob, Zero};
@@ -460,10 +460,10 @@ mod tests {
         while machines.resume(node).is_some() {
             taken.push(match machines.next(node) {
                 Some(Waiting::DeferredPart(_, part)) => part,
-                _ => "a letter",
+                _ => "a message",
             });
         }
-        assert_eq!(taken, ["a letter", "alive later", "alive", "dead"]);
+        assert_eq!(taken, ["a message", "alive later", "alive", "dead"]);
     }
 
     #[test]

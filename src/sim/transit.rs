@@ -1,8 +1,7 @@
 //! The simulated network between real nodes. It holds each message for as long as it would travel in a simulation.
 //!
 //! A datagram is lost, delayed or duplicated. A stream message waits for the handshake and the resends of the TCP
-//! model, and is lost only if its connection times out.
-//! As between real nodes, each request has a connection of its own.
+//! model, and is lost only if its connection times out. Each request has a connection of its own.
 
 use super::network::{Network, Transmission};
 use super::tcp::{Step, Transfer};

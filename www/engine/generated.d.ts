@@ -415,9 +415,6 @@ export type Claim = {
   /** Whether the node lacks the newest update, or holds the wrong status for a member. */
   stale: boolean, };
 
-/** The status of a client's request. */
-export type ClientVerdict = "waiting" | "acknowledged" | "fresh" | "stale" | "failed";
-
 /** A recommended change and its predicted results. */
 export type ClusterAdvice = {
   /** The change's variant number, as in [`Stage::variants`]. */
@@ -1189,10 +1186,10 @@ export type LineValue = {
    * | `from`, `to` | the sender or receivers | the latest update carried, if any | |
    * | `nodes` | any | | |
    * | `newer`, `stored` | | the new update, then the one that it replaces, if any | their versions |
-   * | `known` | | the update that is not newer, if identified | if marked, its version and the one held |
+   * | `known` | the subjects, if any | the update that is not newer | its version and the one held |
    * | `belief` | its subjects | the belief | |
-   * | `change` | the subjects, if any | | the first variable's old value if it changed, and its new value |
-   * | `share` | the subject, if any | | the part and the whole |
+   * | `change` | the subjects, if any | | the old value if it changed, and the new value |
+   * | `share` | the subjects, if any | | the part and the whole |
    * | `numbers`, `durations` | the subjects, if any | the operator, such as `>=` | its two sides; times in microseconds |
    * | `flag` | | `True` or `False` | |
    * | `elapsed` | | | microseconds |
@@ -2047,7 +2044,7 @@ export type Questions = {
   lookup: Lookup | null,
   /** The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause. */
   rolling: RollingProgress | null,
-  /** The hash ring, in a store with at most 12 nodes. */
+  /** The hash ring, in a store with at most 15 nodes. */
   ring: StoreRing | null,
   /** The rule that explains the reaction to the latest action, or why nodes refuse clients. */
   rule: DecidingRule | null,
@@ -2104,6 +2101,9 @@ export type ReportInfo = {
   title: string,
   /** The query fields that the report reads. */
   parameters: ('observer' | 'subject' | 'nodes' | 'key')[], };
+
+/** The status of a client's request. */
+export type RequestStatus = "waiting" | "acknowledged" | "fresh" | "stale" | "failed";
 
 /** The key space that a protocol divides among its nodes, such as Redis's hash slots or Cassandra's tokens. */
 export type Ring = {
@@ -2464,7 +2464,7 @@ export type StoreClient = {
   /** Whether the request is a write or a removal, rather than a read. */
   is_write: boolean,
   /** The status of the request. */
-  verdict: ClientVerdict,
+  verdict: RequestStatus,
   /** The `[reachable, needed]` replica counts, if the request failed because its node reaches too few replicas. */
   shortfall: [number, number] | null,
   /** When the request succeeded or failed. */

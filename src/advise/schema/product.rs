@@ -91,7 +91,7 @@ impl Product {
     #[doc(alias = "setting")]
     pub fn knob(&self, name: &str) -> Knob {
         let entry = registry::BUILTIN.find(self.protocol).expect("products run on protocols that there are");
-        entry.knobs().into_iter().find(|knob| knob.name == name).expect("products turn knobs that there are")
+        entry.knobs().into_iter().find(|knob| knob.name == name).expect("a product names only declared settings")
     }
 
     /// Returns the product's built-in settings for a cluster of `members` nodes.

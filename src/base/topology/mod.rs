@@ -66,7 +66,7 @@ pub(crate) fn canonical_name(text: &str) -> &str {
 const MAX_RANDOM_LINKS: u32 = 2_000_000;
 
 impl Shape {
-    /// Parses a topology in scenario syntax. Node names, which may follow `lists`, are validated and discarded.
+    /// Parses a topology in scenario syntax. Node names, which may follow `lists` or `mesh`, are checked and dropped.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let mut words = canonical_name(text).split_whitespace();
         let name = words.next().unwrap_or("");

@@ -1,7 +1,7 @@
 //! Stable ids and typed values for nodes, log lines and messages, so that no caller needs to parse English.
 //!
-//! These types are separate from [`NodeView`], [`LogLine`] and [`Frame`](crate::engine::frame::Frame), because adding
-//! a field to those would break Rust callers. In JavaScript, each pair is merged into one object.
+//! These types extend [`NodeView`], [`LogLine`] and [`Frame`](crate::engine::frame::Frame). In JavaScript, each pair is
+//! merged into one object.
 
 use super::{Reports, cards};
 use crate::engine::inspector::MindView;

@@ -55,7 +55,7 @@ pub(super) fn evaluate(goal: &Goal, world: &dyn World, sides: &Sides) -> Evaluat
     if let Some(view_counts) = view_counts(goal, world, sides) {
         return ask(goal, world, sides, &view_counts);
     }
-    let (Goal::Left { nodes, .. } | Goal::Back(nodes)) = goal else { unreachable!("the others have a survey") };
+    let (Goal::Left { nodes, .. } | Goal::Back(nodes)) = goal else { unreachable!("the others have view counts") };
     let mut ask = |node| if nodes.binary_search(&node).is_ok() { NodeAnswer::Unasked } else { NodeAnswer::No };
     Evaluation::new(world, sides, &mut ask).pending(Convergence::without_nodes(world))
 }

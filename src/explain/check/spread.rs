@@ -24,9 +24,9 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> E
     let checks_all = may_be_corrupt(world);
     let may_be_missing = |update: &Update| checks_all || is_incomplete(world, *update) || is_purged(world, *update);
     let incomplete: Vec<_> = updates.iter().copied().filter(may_be_missing).collect();
-    let observers: Option<Vec<Vec<NodeId>>> = updates.iter().map(|update| recipients(world, *update)).collect();
+    let receivers: Option<Vec<Vec<NodeId>>> = updates.iter().map(|update| recipients(world, *update)).collect();
     let mut evaluation = Evaluation::new(world, sides, &mut |node| {
-        if observers.as_ref().is_some_and(|lists| !lists.iter().any(|list| list.contains(&node))) {
+        if receivers.as_ref().is_some_and(|lists| !lists.iter().any(|list| list.contains(&node))) {
             return NodeAnswer::Unasked;
         }
         NodeAnswer::of(has_updates(world, node, &incomplete))
@@ -37,7 +37,7 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> E
         [_] => Some(world.update_name(last)),
         _ => None,
     };
-    if observers.is_some() {
+    if receivers.is_some() {
         evaluation.noun = world.mechanisms().noun;
     }
     judge_updates(world, sides, updates, evaluation)
@@ -141,12 +141,12 @@ pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: O
         Truth::Running if position.is_some() => Convergence::Waiting(Waiting::Gossip),
         _ => Convergence::Never(Reason::UpdateLost),
     };
-    let observers = recipients(world, Update { subject: writer, version: 0 });
-    let mut evaluation = Evaluation::new(world, sides, &mut |node| match &observers {
+    let receivers = recipients(world, Update { subject: writer, version: 0 });
+    let mut evaluation = Evaluation::new(world, sides, &mut |node| match &receivers {
         Some(list) if !list.contains(&node) => NodeAnswer::Unasked,
         _ => NodeAnswer::No,
     });
-    if observers.is_some() {
+    if receivers.is_some() {
         evaluation.noun = world.mechanisms().noun;
     }
     evaluation.pending(convergence)
@@ -234,7 +234,7 @@ fn update_convergence(world: &dyn World, sides: &Sides, update: Update, evaluati
     let components = Components::of(world, sides);
     let mut holders = vec![None; evaluation.answers.len()];
     for node in world.nodes().filter(|node| world.knows(*node, update)) {
-        components.get(node).into_iter().for_each(|island| holders[island.index()] = Some(node));
+        components.get(node).into_iter().for_each(|component| holders[component.index()] = Some(node));
     }
     let next = evaluation.lagging_nodes().find_map(|node| Some((holders[components.get(node)?.index()]?, node)));
     let Some((holder, node)) = next else {
@@ -276,10 +276,10 @@ fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
     let components = Components::of(world, sides);
     let mut spans = vec![(f64::INFINITY, f64::NEG_INFINITY); world.settings().nodes as usize];
     world.nodes().any(|node| {
-        let Some((island, Estimate { value, .. })) = components.get(node).zip(world.estimate(node)) else {
+        let Some((component, Estimate { value, .. })) = components.get(node).zip(world.estimate(node)) else {
             return false;
         };
-        let (lowest, highest) = &mut spans[island.index()];
+        let (lowest, highest) = &mut spans[component.index()];
         (*lowest, *highest) = (lowest.min(value), highest.max(value));
         differ(*lowest, *highest)
     })

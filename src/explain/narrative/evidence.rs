@@ -180,6 +180,7 @@ impl NarrativeInput<'_> {
     }
 
     fn is_own(&self, timed: &Timed) -> bool {
-        matches!(&timed.command, Command::Custom(custom) if self.world.deeds().iter().any(|deed| deed.name == custom.deed))
+        let Command::Custom(custom) = &timed.command else { return false };
+        self.world.deeds().iter().any(|deed| deed.name == custom.deed)
     }
 }

@@ -107,28 +107,28 @@ impl Replayer<'_> {
         let timers = replay_monitor.map_or(&[][..], |replay_monitor| &replay_monitor.timers);
         let evidence = replay.as_deref().and_then(|replay| Evidence::new(replay, kinds, instant(start)));
         let introductions = shown.introductions.all.iter().filter_map(join::arrow_of).collect();
-        let case =
+        let input =
             NarrativeInput { world, question, record, kinds, start, end, incidents, timers, introductions, evidence };
         let mut narrative = Narrative {
             round: record.round.filter(|_| question.kind == QuestionKind::Update),
             messages: shown.record.messages,
             final_count: shown.final_count(),
-            dropout: case.dropout(),
-            majority_at: case.majority_at(),
+            dropout: input.dropout(),
+            majority_at: input.majority_at(),
             ..Narrative::default()
         };
         if let Some(errors) = &shown.errors {
             (narrative.round, narrative.errors) = (Some(errors.round.micros() as f64), errors.read(instant(end)));
         }
-        let drafts = case.drafts();
+        let drafts = input.drafts();
         narrative.steps = outline::select(&drafts, question);
         if world.settings().nodes <= MAX_MARKED_NODES {
-            case.add_marks(&drafts, &mut narrative);
+            input.add_marks(&drafts, &mut narrative);
             if question.merge.is_some() {
                 marks::add_gains(&mut narrative.arrows, &shown.record.gains.all, end);
             }
             self.add_claims(&mut narrative.arrows);
-            narrative.introductions.clone_from(&case.introductions);
+            narrative.introductions.clone_from(&input.introductions);
             narrative.heartbeats =
                 replay_monitor.map(|replay_monitor| replay_monitor.heartbeats.clone()).unwrap_or_default();
         }

@@ -41,7 +41,7 @@ pub struct Questions {
     pub lookup: Option<Lookup>,
     /// The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause.
     pub rolling: Option<RollingProgress>,
-    /// The hash ring, in a store with at most 12 nodes.
+    /// The hash ring, in a store with at most 15 nodes.
     pub ring: Option<StoreRing>,
     /// The rule that explains the reaction to the latest action, or why nodes refuse clients.
     pub rule: Option<Rule>,

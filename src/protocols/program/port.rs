@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 /// The maximum length of a stored line of output, in characters.
-const MAX_LINE_BYTES: usize = 200;
+const MAX_LINE_CHARS: usize = 200;
 /// How many lines of one call reach the log or the terminal.
 const MAX_LINES_PER_CALL: u32 = 100;
 
@@ -87,7 +87,7 @@ impl Host for Port<'_, '_> {
         if self.printed.len() == PRINTED {
             self.printed.remove(0);
         }
-        self.printed.push(line.chars().take(MAX_LINE_BYTES).collect::<String>().into());
+        self.printed.push(line.chars().take(MAX_LINE_CHARS).collect::<String>().into());
         if self.program.monitor.is_some() {
             return;
         }

@@ -197,15 +197,15 @@ impl Riak {
     /// Answers a metadata exchange. If the digests differ, the reply holds all of this node's metadata.
     pub(super) fn compare(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, digest: u64) {
         let differs = node.digest() != digest;
-        let entry = if differs { node.metadata.rows().iter().map(Row::entry).collect() } else { Vec::new() };
-        node.send(ctx, from, Message::Metadata(Rc::new((entry, differs))));
+        let entries = if differs { node.metadata.rows().iter().map(Row::entry).collect() } else { Vec::new() };
+        node.send(ctx, from, Message::Metadata(Rc::new((entries, differs))));
     }
 
     /// Merges a peer's metadata. If `asks` is set, replies with the entries that the peer lacks.
-    pub(super) fn repair(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, entry: &[UpdateEntry], asks: bool) {
-        let lacks = |row: &&Row<()>| !entry.iter().any(|entry| entry.update.covers(row.update));
+    pub(super) fn repair(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, entries: &[UpdateEntry], asks: bool) {
+        let lacks = |row: &&Row<()>| !entries.iter().any(|entry| entry.update.covers(row.update));
         let rest: Vec<_> = node.metadata.rows().iter().filter(lacks).map(Row::entry).collect();
-        for entry in entry {
+        for entry in entries {
             node.learn(ctx, *entry, from, Means::Repair);
         }
         if asks && !rest.is_empty() {

@@ -452,13 +452,11 @@ impl Riak {
     /// Dispatches the messages about stored keys: requests, handoff and anti-entropy.
     fn handle_store_message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match message {
-            Message::CheckMailbox(admin_command) => node.send(ctx, from, Message::MailboxOk(*admin_command)),
-            Message::MailboxOk(admin_command) => self.forward_put(node, ctx, *admin_command, Some(from)),
-            Message::Task(admin_command, origin, task) => {
-                self.receive_put(node, ctx, from, *origin, *admin_command, task)
-            }
-            Message::Accepted(admin_command) => _ = node.forwards.remove(admin_command),
-            Message::Outcome(admin_command, outcome) => self.finish(node, ctx, *admin_command, outcome),
+            Message::CheckMailbox(request_id) => node.send(ctx, from, Message::MailboxOk(*request_id)),
+            Message::MailboxOk(request_id) => self.forward_put(node, ctx, *request_id, Some(from)),
+            Message::Task(request_id, origin, task) => self.receive_put(node, ctx, from, *origin, *request_id, task),
+            Message::Accepted(request_id) => _ = node.forwards.remove(request_id),
+            Message::Outcome(request_id, outcome) => self.finish(node, ctx, *request_id, outcome),
             Message::Read(job, key) => {
                 node.touch_fallbacks(ctx, key);
                 let versions = Rc::new(node.versions(key));

@@ -42,7 +42,7 @@ impl Swim {
             dead_members.iter().any(|record| record.is_of(subject) && record.age(ctx.steady) <= recent)
         };
         let listens = |ctx: &Ctx<'_>, target| match member_state(ctx, target).state() {
-            Some(State::Alive | State::Suspect | State::DeclaredDead) => target != ctx.me,
+            Some(State::Alive | State::Suspect | State::ConfirmedSuspect) => target != ctx.me,
             Some(State::Dead) => is_fresh(ctx, target),
             _ => false,
         };

@@ -11,7 +11,7 @@ pub enum State {
     /// Failed a probe, but may still refute the suspicion.
     Suspect,
     /// A suspect that needs no further confirmations. memberlist tracks this in the suspicion timer, not as a state.
-    DeclaredDead,
+    ConfirmedSuspect,
     /// Declared dead.
     Dead,
     /// Left gracefully.
@@ -67,7 +67,7 @@ impl MemberState {
 
     /// Returns this suspect's state with its suspicion index set to `index`.
     pub fn with_index(self, index: usize) -> Self {
-        debug_assert!(self.is_suspect() && index <= 0xffff, "{self:?} at place {index}");
+        debug_assert!(self.is_suspect() && index <= 0xffff, "{self:?} at index {index}");
         Self { index: index as u16, ..self }
     }
 
@@ -84,7 +84,7 @@ impl MemberState {
         if update.state_bits() == State::Alive as u16 {
             return theirs > held;
         }
-        let last_to_yield = if update.is_gone() { State::DeclaredDead } else { State::Suspect };
+        let last_to_yield = if update.is_gone() { State::ConfirmedSuspect } else { State::Suspect };
         (theirs >= held) & (self.code != Self::UNKNOWN.code) & (self.state_bits() <= last_to_yield as u16)
     }
 
@@ -105,7 +105,7 @@ impl MemberState {
         Some(match self.state_bits() {
             0 => State::Alive,
             1 => State::Suspect,
-            2 => State::DeclaredDead,
+            2 => State::ConfirmedSuspect,
             3 => State::Dead,
             _ => State::Left,
         })
@@ -131,7 +131,7 @@ impl MemberState {
     /// Returns whether the member is a suspect.
     #[inline]
     pub fn is_suspect(self) -> bool {
-        (State::Suspect as u16..=State::DeclaredDead as u16).contains(&self.state_bits())
+        (State::Suspect as u16..=State::ConfirmedSuspect as u16).contains(&self.state_bits())
     }
 
     /// Returns whether the member is dead or has left.
@@ -179,7 +179,7 @@ mod tests {
                 .into_iter()
                 .flat_map(|number| states.iter().map(move |state| MemberState::new(*state, number)))
         };
-        let held = each(&[State::Alive, State::Suspect, State::DeclaredDead, State::Dead, State::Left]);
+        let held = each(&[State::Alive, State::Suspect, State::ConfirmedSuspect, State::Dead, State::Left]);
         for held in held.chain([MemberState::UNKNOWN]) {
             for broadcast in each(&[State::Alive, State::Suspect, State::Dead, State::Left]) {
                 assert!(held.may_yield_to(broadcast) || !held.yields_to(broadcast), "{held:?} {broadcast:?}");
@@ -199,9 +199,9 @@ mod tests {
             (Suspect, Alive, [false, false, true]),
             (Suspect, Suspect, [false, true, true]),
             (Suspect, Dead, [false, true, true]),
-            (DeclaredDead, Alive, [false, false, true]),
-            (DeclaredDead, Suspect, [false, false, false]),
-            (DeclaredDead, Dead, [false, true, true]),
+            (ConfirmedSuspect, Alive, [false, false, true]),
+            (ConfirmedSuspect, Suspect, [false, false, false]),
+            (ConfirmedSuspect, Dead, [false, true, true]),
             (Dead, Alive, [false, false, true]),
             (Dead, Suspect, [false, false, false]),
             (Dead, Dead, [false, false, false]),
@@ -223,7 +223,7 @@ mod tests {
 
     #[test]
     fn two_bytes_hold_every_state_and_incarnation() {
-        for state in [State::Alive, State::Suspect, State::DeclaredDead, State::Dead, State::Left] {
+        for state in [State::Alive, State::Suspect, State::ConfirmedSuspect, State::Dead, State::Left] {
             for incarnation in [1, 2, MAX_INCARNATION] {
                 let member_state = MemberState::new(state, incarnation);
                 assert_eq!((member_state.state(), member_state.incarnation()), (Some(state), incarnation));

@@ -134,7 +134,7 @@ impl Swim {
         }
         self.believe(node, ctx, update, held);
         let index = node.suspicions.insert(suspicion);
-        let state = if suspicion_config.expected(node.members) == 0 { State::DeclaredDead } else { State::Suspect };
+        let state = if suspicion_config.expected(node.members) == 0 { State::ConfirmedSuspect } else { State::Suspect };
         let member_state = MemberState::new(state, update.member_state().incarnation());
         ctx.commons.set(ctx.me, update.subject(), member_state.with_index(index));
         set_alarm(node, ctx, suspicion.deadline());
@@ -148,8 +148,8 @@ impl Swim {
         }
         let deadline = node.suspicions.at_mut(held.index()).deadline();
         if accusation == Accusation::FinalConfirmation {
-            let declared_dead = MemberState::new(State::DeclaredDead, held.incarnation());
-            ctx.commons.set(ctx.me, update.subject(), declared_dead.with_index(held.index()));
+            let confirmed = MemberState::new(State::ConfirmedSuspect, held.incarnation());
+            ctx.commons.set(ctx.me, update.subject(), confirmed.with_index(held.index()));
         }
         ctx.mark("confirm").about(update.subject());
         node.member_updates.push_lazily(update);

@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fact_takes_eight_bytes() {
+    fn a_member_update_takes_eight_bytes() {
         assert_eq!(size_of::<MemberUpdate>(), 8);
     }
 }

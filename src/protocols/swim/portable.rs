@@ -27,9 +27,9 @@ fn exists(node: NodeId, nodes: u32) -> bool {
     (1..=nodes).contains(&node.number())
 }
 
-/// Returns whether `update` is a valid membership update. `DeclaredDead` is a local state, so it is never valid in one.
+/// Returns whether `update` is a valid membership update. `ConfirmedSuspect` is a local state, so it is never valid in one.
 fn is_valid_update(update: &MemberUpdate, nodes: u32) -> bool {
     let member_state = update.member_state();
-    let is_news = member_state != MemberState::UNKNOWN && member_state.state() != Some(State::DeclaredDead);
+    let is_news = member_state != MemberState::UNKNOWN && member_state.state() != Some(State::ConfirmedSuspect);
     is_news && member_state.is_plausible() && exists(update.subject(), nodes) && exists(update.source(), nodes)
 }

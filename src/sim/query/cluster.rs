@@ -1,4 +1,4 @@
-//! A run's state with the protocol's type erased. The [facts](super::predicates) are read from it.
+//! A run's state with the protocol's type erased. The [predicates](super::predicates) are read from it.
 
 use super::has_spread_ended;
 use crate::belief::Census;

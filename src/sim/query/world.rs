@@ -266,7 +266,7 @@ impl dyn World + '_ {
 
     /// Returns the first node that had the watched update, which is the one that the page displays.
     pub fn origin(&self) -> Option<NodeId> {
-        let story = self.recorder().watched_spread()?;
-        self.nodes().min_by_key(|node| (story.heard[node.index()], story.parent[node.index()]))
+        let spread = self.recorder().watched_spread()?;
+        self.nodes().min_by_key(|node| (spread.heard[node.index()], spread.parent[node.index()]))
     }
 }
