@@ -29,7 +29,7 @@ struct Awaited {
 }
 
 impl Awaited {
-    /// Returns whether this command may still get a reply that cannot be confused with a later command's.
+    /// Returns whether this command may still get a reply.
     fn may_get_reply(&self, world: &dyn World) -> bool {
         match self.redirect {
             Some((sender, _)) => world.is_undelivered(&|from, to, _| from == sender && self.nodes.contains(&to)),
@@ -148,7 +148,11 @@ impl Replies {
     ) -> Option<usize> {
         let input = (activity.input)();
         self.awaited.iter().position(|awaited| match (reply.command, &awaited.redirect, &input) {
-            (Some(CommandId(command)), ..) => command == Some(awaited.command),
+            // Several nodes may run one command. Only the redirect of the first one is followed.
+            (Some(CommandId(command)), Some((sender, _)), input) => {
+                command == Some(awaited.command) && matches!(input, Input::Message(message) if message.from == *sender)
+            }
+            (Some(CommandId(command)), None, _) => command == Some(awaited.command),
             (None, Some(_), _) => false,
             (None, None, Input::Command(command)) => *command == awaited.command,
             // A protocol that does not name the command is taken to answer the latest.

@@ -228,8 +228,9 @@ impl Watch {
             return if request.written.is_none() { CommandEffect::Defer } else { CommandEffect::Freeze };
         }
         if let Some(new) = executed.spec() {
-            // A restart that continues this series on a line of its own reports on all of the series' nodes.
-            if executed.is_series() && [new.action, old.action] == [Action::Restart; 2] && undoes(new, old) {
+            // Restarts in a series are tracked together, so only the last line says when the others saw them return.
+            let are_returns = matches!((&new.goal, &old.goal), (Goal::Back(_), Goal::Back(_)));
+            if new.action == Action::Restart && are_returns && executed.is_series() && undoes(new, old) {
                 return CommandEffect::Discard;
             }
             if is_update(new.action) && new.goal.replaces(&old.goal) {

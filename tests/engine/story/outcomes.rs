@@ -31,6 +31,10 @@ fn restarts_with_and_without_a_disk_have_separate_lines() {
     let lines = replay_until("70s", scenario);
     assert_eq!(lines[1], "Restarted node 2");
     assert!(lines[2].contains("4 of 4 nodes considered nodes 2 and 3 alive"), "{lines:?}");
+    // Node 2 is the server that restores the quorum, and node 4 only a client.
+    let scenario = "protocol consul; nodes 6; at 1s kill 2-4; at 40s restart 2; at 41s restart 4 empty";
+    let lines = replay_until("60s", scenario);
+    assert!(lines.iter().any(|line| line.starts_with("Restarted node 2: node 1 was re-elected")), "{lines:?}");
 }
 
 #[test]
@@ -65,6 +69,17 @@ fn a_read_that_is_redirected_to_a_dead_master_has_failed() {
 fn a_redirected_read_that_outlasts_a_partition_is_answered() {
     let lines = replay_until("12s", "protocol redis; nodes 6; at 4s isolate 2; at 4.1s get 6; at 4.5s heal");
     assert!(lines[1].ends_with("node 2 replied “OK, slot 8058 is served here”"), "{lines:?}");
+}
+
+#[test]
+fn a_read_at_several_nodes_follows_the_first_redirect() {
+    for (commands, first) in [("at 4s freeze 2; at 5s get 4-6", 4), ("at 12s get 1-2", 1)] {
+        let lines = replay_until("12s", &format!("protocol redis; nodes 6; {commands}"));
+        assert!(
+            lines.last().unwrap().ends_with(&format!(": node {first} replied “MOVED 8058 to node 2”")),
+            "{lines:?}"
+        );
+    }
 }
 
 #[test]
