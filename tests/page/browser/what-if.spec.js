@@ -21,10 +21,13 @@ const listed = (page, name) => picker(page).locator(`[data-setting=${name}]`);
 const title = (page) => page.locator('#title').getByRole('button');
 const RUMOR = 'nodes 8\nat 0s inject 1 pizza';
 
-async function expectResult(page, setting, previous) {
-  await expect(caption(page)).toContainText(`With ${words.whatIf.change(setting, previous)}`);
+async function expectHeadline(page, headline) {
+  await expect(caption(page)).toContainText(headline);
   await expect(panel(page).locator('.pairs dd').first()).not.toContainText('?');
 }
+
+const expectResult = (page, setting, previous) =>
+  expectHeadline(page, `With ${words.whatIf.change(setting, previous)}`);
 
 /** Presses the remote's back key until a control has its outline. */
 const selectByRemote = (page, control) =>
@@ -57,15 +60,15 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await press(page, WHAT_IF);
 
   // Typing is one change, however slow the machine is.
-  for (const [name, value, setting, previous] of [
-    ['nodes', '20', '20 nodes', '4'],
-    ['fanout', '3', 'fanout 3', '1'],
-    ['loss', '30', 'packet loss 30%', '0%'],
+  for (const [name, value, headline] of [
+    ['nodes', '20', '5× the nodes: '],
+    ['fanout', '3', 'With fanout 3 instead of 1'],
+    ['loss', '30', 'With packet loss 30% instead of 0%'],
   ]) {
     await chooseSetting(page, name);
     await field(page, name).click();
     await page.keyboard.type(`${value}\n`);
-    await expectResult(page, setting, previous);
+    await expectHeadline(page, headline);
     await press(page, words.actions.keepSetting[0]);
     await press(page, WHAT_IF);
   }
