@@ -24,7 +24,7 @@ const LABELS = [
   { text: 'Bars', selector: '.round-bars [aria-current=true] i', at: [1.1, 0.5], offset: [60, 0] },
   { text: 'Story', selector: '.story [data-current]', at: [0.62, 0.5], offset: [70, 0] },
   { text: 'Playback', selector: '#deck [data-action=play]', at: [0.5, 0], offset: [0, -36] },
-  { text: 'Actions', selector: '#deck [data-action=partition]', at: [1, 0.5], offset: [62, 0] },
+  { text: 'Actions', selector: '#deck [data-action=antiEntropy]', at: [0.08, 0], offset: [0, -36] },
 ];
 
 /** @param {import('@playwright/test').Page} page */
