@@ -86,7 +86,7 @@ const QUESTIONS = {
     INJECTED,
     [button('whatIf'), setting('nodes'), type('nodes', '1000')],
     async (page) => {
-      await hasResult('1,000 nodes')(page);
+      await expect(caption(page)).toHaveText(/^250× the nodes: .+ the time, and .+\.$/);
       await expect(panel(page).locator('[data-measure=last-delivery] .new')).toHaveText(/^\d+\srounds$/);
     },
   ],
