@@ -173,6 +173,13 @@ fn every_setting_does_what_is_expected_of_it() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
+/// Its runs are so costly that the first seeds leave the gain undecided.
+#[test]
+#[ignore = "slow"]
+fn a_second_redis_replica_gets_enough_seeds_to_show_its_gain() {
+    assert_eq!(failures(&("redis", "replicas=2", "-outage-time", COPIES)), [""; 0]);
+}
+
 #[test]
 fn the_table_has_every_main_setting() {
     for entry in Registry::builtin().entries().iter().filter(|entry| entry.info.name != "program") {
