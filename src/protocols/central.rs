@@ -253,7 +253,7 @@ fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, entry: UpdateEntry, fr
     true
 }
 
-/// Checks this node's own writes against the master's table, which `holds` tests. Only the missing ones are resent.
+/// Marks for resending the node's own writes that the master lacks. `holds` returns whether the master has an update.
 fn confirm(node: &mut Node, ctx: &mut Context<'_, Central>, holds: impl Fn(Update) -> bool) {
     let me = ctx.me;
     for row in node.table.rows_mut().iter_mut().filter(|row| row.state || row.update.subject == me) {

@@ -30,7 +30,7 @@ pub fn seed_count(events: u64, nodes: u32, wanted: u32) -> u32 {
     }
     let budget = (u64::from(nodes) * EVENTS_PER_NODE).clamp(EVENT_BUDGET.0, EVENT_BUDGET.1);
     let affordable = (budget / events.max(1)) as u32;
-    // Only an undecided test wants more than a batch. It may spend a second budget on completing the first batch.
+    // `wanted` exceeds a batch only if the result is undecided. Then the budget doubles, for up to one batch of seeds.
     let allowed = if wanted > SEED_BATCH { affordable.max(SEED_BATCH.min(2 * affordable)) } else { affordable };
     wanted.min(allowed).clamp(MIN_PAIRS as u32, MAX_PAIRS as u32)
 }

@@ -27,7 +27,7 @@ fn exists(node: NodeId, nodes: u32) -> bool {
     (1..=nodes).contains(&node.number())
 }
 
-/// Returns whether `update` is a valid membership update. `ConfirmedSuspect` is only a local state.
+/// Returns whether a peer could have sent `update`. Nodes never send the state `ConfirmedSuspect`.
 fn is_valid_update(update: &MemberUpdate, nodes: u32) -> bool {
     let member_state = update.member_state();
     let is_news = member_state != MemberState::UNKNOWN && member_state.state() != Some(State::ConfirmedSuspect);

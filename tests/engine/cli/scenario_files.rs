@@ -154,7 +154,7 @@ fn a_wildcard_skips_hidden_files_and_takes_brackets_literally() {
     lab.write("._week [3].gossip", "gossip 8; nodes 9");
     assert_eq!(lab.json("run --scenario '*week [3].g**'")["nodes"], 7);
     assert_eq!(lab.json("run --scenario './.*.gossip'")["nodes"], 9);
-    // As in a shell, the folders `.` and `..` do not match.
+    // `.*` must match only the hidden file, and not the folders `.` and `..`.
     assert_eq!(lab.json("run --scenario '.*'")["nodes"], 9);
 }
 

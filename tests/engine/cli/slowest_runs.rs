@@ -49,7 +49,7 @@ fn an_ignored_topology_in_a_stored_sweep_hides_no_unfinished_run() {
     let cells = std::iter::once("topology").chain(std::iter::repeat("ring"));
     let rows = lab.read("runs.csv").lines().zip(cells).map(|(row, cell)| format!("{cell},{row}\n")).collect::<String>();
     lab.write("ring.csv", rows);
-    // Release 0.2.12 has a time for 4 of these runs.
+    // In release 0.2.12, every node detects the crash in 4 of these 10 runs.
     assert_eq!(counts(&lab.json("summarize ring.csv"), "detect_all"), [4, 6]);
 }
 

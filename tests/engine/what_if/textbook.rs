@@ -173,7 +173,7 @@ fn every_setting_does_what_is_expected_of_it() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// Its runs are so costly that the first seeds leave the gain undecided.
+/// The usual event budget allows only 8 seeds here, which leave the gain undecided.
 #[test]
 #[ignore = "slow"]
 fn a_second_redis_replica_gets_enough_seeds_to_show_its_gain() {
