@@ -148,11 +148,10 @@ impl Replies {
     ) -> Option<usize> {
         let input = (activity.input)();
         self.awaited.iter().position(|awaited| match (reply.command, &awaited.redirect, &input) {
+            (Some(CommandId(command)), ..) if command != Some(awaited.command) => false,
             // Several nodes may run one command. Only the redirect of the first one is followed.
-            (Some(CommandId(command)), Some((sender, _)), input) => {
-                command == Some(awaited.command) && matches!(input, Input::Message(message) if message.from == *sender)
-            }
-            (Some(CommandId(command)), None, _) => command == Some(awaited.command),
+            (Some(_), Some((sender, _)), input) => matches!(input, Input::Message(message) if message.from == *sender),
+            (Some(_), None, _) => true,
             (None, Some(_), _) => false,
             (None, None, Input::Command(command)) => *command == awaited.command,
             // A protocol that does not name the command is taken to answer the latest.
