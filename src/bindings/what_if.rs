@@ -83,11 +83,11 @@ pub fn later_command(setup: JsValue, measure: JsValue, results: JsValue) -> Resu
     Ok(to_js(&what_if::later_command(&setup.commands, measure, &results)))
 }
 
-/// Returns how many seeds to run, at most `wanted`. `events` is the cost of one seed: the number of events in both
-/// setups together.
+/// Returns how many seeds a comparison should have in all, after the `seeds` that have run. `events` is the cost of one
+/// seed: the number of events in both setups together.
 #[wasm_bindgen]
-pub fn seed_count(events: f64, nodes: u32, wanted: u32) -> u32 {
-    what_if::seed_count(events as u64, nodes, wanted)
+pub fn next_seed_count(events: f64, nodes: u32, seeds: u32, is_undecided: bool) -> u32 {
+    what_if::next_seed_count(events as u64, nodes, seeds, is_undecided)
 }
 
 /// Returns what to measure in order to compare two setups that differ in `setting`, as a `Question`.

@@ -23,16 +23,22 @@ const EVENT_BUDGET: (u64, u64) = (1_100_000, 3_000_000);
 /// The event count above which each setup is run only once, if even the minimum number of seeds would exceed it.
 const EVENT_LIMIT: u64 = 14_000_000;
 
-/// Returns how many of the `wanted` seeds to run, given that one seed takes `events` events for both setups together.
-pub fn seed_count(events: u64, nodes: u32, wanted: u32) -> u32 {
+/// Returns how many seeds a comparison should have in all, now that `seeds` have run. Returns `seeds` itself if the
+/// comparison is finished. One seed takes `events` events for both setups together.
+pub fn next_seed_count(events: u64, nodes: u32, seeds: u32, is_undecided: bool) -> u32 {
     if events.saturating_mul(MIN_PAIRS as u64) > EVENT_LIMIT {
         return 1;
     }
     let budget = (u64::from(nodes) * EVENTS_PER_NODE).clamp(EVENT_BUDGET.0, EVENT_BUDGET.1);
     let affordable = (budget / events.max(1)) as u32;
-    // `wanted` exceeds a batch only if the result is undecided. Then the budget doubles, for up to one batch of seeds.
-    let allowed = if wanted > SEED_BATCH { affordable.max(SEED_BATCH.min(2 * affordable)) } else { affordable };
-    wanted.min(allowed).clamp(MIN_PAIRS as u32, MAX_PAIRS as u32)
+    let next = match seeds {
+        // The first seed only measures the cost.
+        1 => SEED_BATCH.min(affordable),
+        // A second budget may be spent on completing the first batch.
+        _ if is_undecided => (seeds + SEED_BATCH).min(affordable.max(SEED_BATCH.min(2 * affordable))),
+        _ => seeds,
+    };
+    next.clamp(MIN_PAIRS as u32, MAX_PAIRS as u32)
 }
 
 /// A measurement that is still waiting for its result.
