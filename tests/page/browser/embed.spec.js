@@ -264,9 +264,10 @@ test('the page starts in a frame without a size, survives tiny ones, and then dr
   await expect.poll(() => inside.evaluate(readFrame)).toMatchObject({ isDrawn: true });
 });
 
-for (const [forbidden, policy] of [
-  ['the worker', "script-src 'self' 'unsafe-inline' 'unsafe-eval'"],
-  ['WebAssembly', "script-src 'self' 'unsafe-inline' blob:"],
+for (const [forbidden, policy, notice] of [
+  ['the worker', "script-src 'self' 'unsafe-inline' 'unsafe-eval'", '[role=alert]'],
+  ['WebAssembly', "script-src 'self' 'unsafe-inline' blob:", '[role=alert]'],
+  ['inline scripts', "default-src 'self'", '#slow-start'],
 ]) {
   lenientTest(`a site whose policy forbids ${forbidden} is named as the cause`, async ({ page }) => {
     await page.route(`**/${PAGE}`, async (route) =>
@@ -276,6 +277,7 @@ for (const [forbidden, policy] of [
       }),
     );
     await page.goto(PAGE);
-    await expect(page.getByRole('alert')).toContainText(/content security policy.*Download the file/);
+    const advice = page.locator(notice, { hasText: /content security policy.*download the file/i });
+    await expect(advice).toBeVisible();
   });
 }
