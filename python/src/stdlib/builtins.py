@@ -1,7 +1,7 @@
 """The less common builtin functions, and the less common forms of native ones."""
 
 _unsupported = """__annotations__ __builtins__ __debug__ __file__ __import__ aiter anext breakpoint bytearray compile
-    complex copyright credits dir eval exec globals help id input license locals memoryview open slice"""
+    complex copyright credits dir eval exec frozendict globals help id input license locals memoryview open sentinel slice"""
 
 def bin(number): return f"{_index(number):#b}"
 def oct(number): return f"{_index(number):#o}"

@@ -1,8 +1,8 @@
 """The builtin exceptions."""
 
 _unsupported = """BaseExceptionGroup BlockingIOError BufferError BytesWarning ChildProcessError EncodingWarning
-    ExceptionGroup FileExistsError FloatingPointError FutureWarning GeneratorExit ImportWarning IndentationError
-    InterruptedError IsADirectoryError NotADirectoryError PendingDeprecationWarning ProcessLookupError
+    ExceptionGroup FileExistsError FloatingPointError FutureWarning GeneratorExit ImportCycleError ImportWarning
+    IndentationError InterruptedError IsADirectoryError NotADirectoryError PendingDeprecationWarning ProcessLookupError
     PythonFinalizationError ReferenceError ResourceWarning StopAsyncIteration SyntaxWarning SystemError TabError
     UnicodeTranslateError UnicodeWarning"""
 

@@ -18,7 +18,8 @@ class builtin_function_or_method(_Callable): pass
 class module(_Final): pass
 class NoneType(_Final): pass
 class iterator(_Iterator): pass
-class generator(_Iterator): _unsupported = "close gi_code gi_frame gi_running gi_suspended gi_yieldfrom send throw"
+class generator(_Iterator):
+    _unsupported = "close gi_code gi_frame gi_running gi_state gi_suspended gi_yieldfrom send throw"
 class traceback(_Final): _unsupported = "tb_frame tb_lasti tb_lineno tb_next"
 
 _TRACEBACK = traceback()
