@@ -13,7 +13,7 @@ async function timeMove(index) {
   slider.value = String(index);
   slider.dispatchEvent(new Event('input'));
   // Views start loading in the frame after the run has changed.
-  for (let quietFrames = 0, end = start; ; ) {
+  for (let quietFrames = 0, end = start; ;) {
     await nextFrame();
     const isBusy = document.querySelector('.lesson-slider progress:not([hidden]), [aria-busy=true]') !== null;
     quietFrames = isBusy ? 0 : quietFrames + 1;

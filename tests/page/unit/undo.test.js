@@ -68,7 +68,7 @@ const GESTURES = [
 async function actAtRandom(page, random) {
   const { run, stack, give } = page;
   const steps = [];
-  for (const left = [...GESTURES]; left.length > 0; ) {
+  for (const left = [...GESTURES]; left.length > 0;) {
     const [gesture] = left.splice(random.below(left.length), 1);
     const { now } = run.frame;
     // Checkpoints are taken at whole seconds.

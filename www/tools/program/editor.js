@@ -1,5 +1,5 @@
 /** The editor: a library's, with a way out for keyboards and a mark at the line that a mistake is in. */
-import { createEditor, defaultKeymap, editHistory, editorCommands, setIgnoreTab } from '../../vendor/prism-code-editor-5.4.0.js';
+import { createEditor, defaultKeymap, editHistory, editorCommands, setIgnoreTab } from '../../vendor/prism-code-editor-5.4.1.js';
 import { words } from '../../words/words.js';
 
 /** The keys that run the program. The library takes `Mod` for Command on Apple's systems, by the same test. */

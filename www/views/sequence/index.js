@@ -154,7 +154,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
     layOut(events, { ...options, order: nodeOrder(events, data, spec) });
   let layout = place(isWhole ? data.events : latest(data.events, MAX_LATEST));
   const overflows = () => layout.height > room || layout.columnOf.size > Math.max(maxColumns, data.nodes.length);
-  for (let count = MAX_LATEST; !isWhole && overflows() && count > 2; ) {
+  for (let count = MAX_LATEST; !isWhole && overflows() && count > 2;) {
     count = Math.min(count, data.events.length) - 1;
     layout = place(latest(data.events, count));
   }

@@ -37,7 +37,7 @@ async function encode(frameAt, lengthMs) {
   });
   recorder.start();
   try {
-    for (let playedMs = 0; playedMs < lengthMs + HOLD_MS && recorder.state === 'recording'; ) {
+    for (let playedMs = 0; playedMs < lengthMs + HOLD_MS && recorder.state === 'recording';) {
       const started = performance.now();
       context.drawImage(await frameAt(Math.min(1, playedMs / lengthMs)), 0, 0);
       await delay(started + FRAME_MS - performance.now());
