@@ -15,10 +15,10 @@ jobs:
     timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
-      - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+      - run: rustup toolchain install 1.100 --profile minimal && rustup default 1.100
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       # The tools are the slow part of a cold run; the lock names their versions.
       - uses: actions/cache@v6

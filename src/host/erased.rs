@@ -158,7 +158,7 @@ impl<P: Portable> Member for ErasedHost<P> {
                 let wire = protocol.wire(&message);
                 let tells =
                     if wire.tells { known().filter(|own| protocol.carries(&message, *own)).collect() } else { vec![] };
-                let bytes = postcard::to_stdvec(&message).expect("our own messages can be written");
+                let bytes = postcard::to_vec(&message).expect("our own messages can be written");
                 let terms = || StreamTerms::new(protocol.connection(self.host.state(), &message), wire.payload);
                 HostEffect::Send { to, bytes, wire, stream: wire.stream.then(terms), tells }
             }

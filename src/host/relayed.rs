@@ -149,7 +149,7 @@ pub fn split_line(line: &str) -> (&str, Option<(&str, Option<StreamTerms>)>) {
 }
 
 fn write_terms(terms: StreamTerms) -> String {
-    to_hex(&postcard::to_stdvec(&terms).expect("numbers can be written"))
+    to_hex(&postcard::to_vec(&terms).expect("numbers can be written"))
 }
 
 fn read_terms(text: &str) -> Option<StreamTerms> {

@@ -308,8 +308,7 @@ impl<M: Broadcast> Backlog<M> {
         let older = &self.pieces[..self.first_pending];
         let is_replaced = |broadcast: &M| broadcast.topic().is_some_and(|topic| topics.contains(topic));
         let members = |span: &[M]| span.iter().fold(0, |bits, broadcast| 2 * bits + u64::from(is_replaced(broadcast)));
-        let replaced: SmallVec<[u64; 16]> =
-            older.chunks(SPAN).map(|span| members(span) << (SPAN - span.len())).collect();
+        let replaced: SmallVec<u64, 16> = older.chunks(SPAN).map(|span| members(span) << (SPAN - span.len())).collect();
         let replaced = replaced.as_slice();
         for bundle in &mut self.bundles {
             let members = bundle.members & replaced.get(bundle.start() / SPAN).unwrap_or(&0);

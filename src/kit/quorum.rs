@@ -20,7 +20,7 @@ pub struct QuorumTarget {
 }
 
 /// A list that stays inline for typical replication factors.
-type NodeList<T> = SmallVec<[T; 4]>;
+type NodeList<T> = SmallVec<T, 4>;
 
 /// The state of one quorum request: the nodes that were asked, and those that have replied.
 #[derive(Clone, Debug)]

@@ -93,7 +93,7 @@ impl FromIterator<(u64, NodeId)> for Ring {
 }
 
 fn each_once(owners: impl Iterator<Item = NodeId>) -> impl Iterator<Item = NodeId> {
-    let mut met = SmallVec::<[NodeId; 12]>::new();
+    let mut met = SmallVec::<NodeId, 12>::new();
     owners.filter(move |owner| {
         let is_new = !met.contains(owner);
         met.extend(is_new.then_some(*owner));

@@ -113,7 +113,7 @@ impl<T, V: Payload> Row<T, V> {
 /// A node's rows, sorted by writer and key. One row is stored inline, because most nodes in large runs have only one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table<T, V = ()> {
-    rows: SmallVec<[Row<T, V>; 1]>,
+    rows: SmallVec<Row<T, V>, 1>,
 }
 
 impl<T, V> Default for Table<T, V> {

@@ -96,7 +96,7 @@ impl Clients {
 }
 
 fn argument<'a>(words: &'a [String], name: &str) -> Option<&'a str> {
-    words.chunks_exact(2).rfind(|pair| pair[0] == name).map(|pair| &*pair[1])
+    words.as_chunks().0.iter().rfind(|[key, _]| key == name).map(|[_, value]| value.as_str())
 }
 
 /// A client's read or write. Values are bit sets, with one bit per item.
@@ -144,7 +144,7 @@ impl ClientRequest {
     pub(crate) fn changed(&self) -> Option<u32> {
         match self.written? {
             // A removal that specifies no item removes the first one that it reads.
-            0 => self.named.or(self.answer.map(|(_, read)| read & read.wrapping_neg())),
+            0 => self.named.or(self.answer.map(|(_, read)| read.isolate_lowest_one())),
             items => Some(items),
         }
     }

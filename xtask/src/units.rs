@@ -58,7 +58,7 @@ fn command(shell: &Shell, is_wanted: impl Fn(&str) -> bool) -> Result<Command> {
     let folder = std::fs::read_dir(shell.root.join(FOLDER)).map_err(|problem| format!("{FOLDER}: {problem}"))?;
     let names = folder.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     let tests = names.filter(|name| name.ends_with(".test.js") && !tools::is_desktop_file(name));
-    // Relative, because Node 21 and later read these as patterns, and the clone's path may have brackets.
+    // Relative, because Node reads these as patterns, and the clone's path may have brackets.
     let files = tests.filter(|name| is_wanted(name)).map(|name| format!("{FOLDER}/{name}"));
     let mut command = shell.low_priority("node");
     command.arg("--test");

@@ -4,7 +4,7 @@ use super::builtins::{Builtin, builtins};
 use super::{Args, Outcome, Run};
 use crate::tree::Operator;
 use crate::value::{Dict, Object, Value};
-use blake2::digest::{Update, VariableOutput};
+use blake2::digest::block_api::{Buffer, VariableOutputCore};
 use sha2::Digest;
 
 #[rustfmt::skip]
@@ -145,8 +145,8 @@ impl Run<'_> {
             "sha256" => Some(sha2::Sha256::digest(&data).to_vec()),
             "sha384" => Some(sha2::Sha384::digest(&data).to_vec()),
             "sha512" => Some(sha2::Sha512::digest(&data).to_vec()),
-            "blake2b" => variable_digest::<blake2::Blake2bVar>(&data, size as u8),
-            "blake2s" => variable_digest::<blake2::Blake2sVar>(&data, size as u8),
+            "blake2b" => variable_digest::<blake2::Blake2bVarCore>(&data, size as u8),
+            "blake2s" => variable_digest::<blake2::Blake2sVarCore>(&data, size as u8),
             _ => None,
         };
         match digest {
@@ -171,8 +171,9 @@ impl Run<'_> {
     }
 }
 
-fn variable_digest<H: VariableOutput>(data: &[u8], size: u8) -> Option<Vec<u8>> {
-    let (mut hasher, mut digest) = (H::new(size.into()).ok()?, vec![0; size.into()]);
-    Update::update(&mut hasher, data);
-    hasher.finalize_variable(&mut digest).ok().map(|()| digest)
+fn variable_digest<H: VariableOutputCore>(data: &[u8], size: u8) -> Option<Vec<u8>> {
+    let (mut core, mut buffer, mut digest) = (H::new(size.into()).ok()?, Buffer::<H>::default(), Default::default());
+    buffer.digest_blocks(data, |blocks| core.update_blocks(blocks));
+    core.finalize_variable_core(&mut buffer, &mut digest);
+    Some(digest[..size.into()].to_vec())
 }

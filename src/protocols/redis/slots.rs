@@ -5,7 +5,7 @@
 
 use super::node_set::NodeSet;
 use crate::protocol::{NodeId, Range};
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 use std::collections::VecDeque;
 use std::rc::{Rc, Weak};
 
@@ -13,7 +13,7 @@ use std::rc::{Rc, Weak};
 pub const SLOTS: u16 = 16_384;
 
 /// The first and last slot of each run that one node serves.
-pub type Claim = SmallVec<[(u16, u16); 1]>;
+pub type Claim = SmallVec<(u16, u16), 1>;
 
 /// A run of consecutive slots with one owner. It starts at `first`, and ends where the next run begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,7 +97,7 @@ impl Slots {
     pub fn claim(&self, owner: NodeId) -> Claim {
         match self.span(owner) {
             None => Claim::new(),
-            Some(span) if !self.fragmented.contains(owner) => smallvec![span],
+            Some(span) if !self.fragmented.contains(owner) => Claim::from([span]),
             Some((first, last)) => {
                 self.touching(first, last).filter(|run| run.2 == owner).map(|(first, last, _)| (first, last)).collect()
             }
@@ -146,7 +146,7 @@ impl Slots {
     }
 
     fn assign(&mut self, first: u16, last: u16, owner: NodeId) {
-        let previous: SmallVec<[NodeId; 4]> = self.touching(first, last).map(|(.., owner)| owner).collect();
+        let previous: SmallVec<NodeId, 4> = self.touching(first, last).map(|(.., owner)| owner).collect();
         // A neighboring run with the same owner merges with this one.
         let start = (first == 0 || self.owner(first - 1) != owner).then_some(Run { first, owner });
         let next = Run { first: last + 1, owner: self.owner(last + 1) };

@@ -11,7 +11,7 @@ use crate::protocol::{Means, NodeId, Note, Update};
 use smallvec::SmallVec;
 
 /// A short list of selected members.
-pub type Chosen = SmallVec<[NodeId; 4]>;
+pub type Chosen = SmallVec<NodeId, 4>;
 
 impl Swim {
     pub(super) fn gossip_tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
