@@ -164,3 +164,19 @@ for (const seed of [1, 2, 3, 4]) {
     expect(Object.keys(counts).filter((name) => counts[name] === 0)).toEqual([]);
   });
 }
+
+test('Back reaches the previous run while a closed experiment is still restoring this one', async ({ page }) => {
+  await openRun(page, `protocol swim\nnodes ${NODES}`);
+  const lecture = new Lecture();
+  for (const name of ['kill', 'open', 'change', 'keep', 'search']) {
+    await EVENTS[name].play(page, lecture);
+    await expectLecture(page, lecture);
+  }
+  await page.evaluate(() => {
+    document.querySelector('#deck [data-action=closeSearch]').click();
+    history.back();
+  });
+  await expect.poll(() => savedRun(page), { timeout: 10_000 }).toEqual({ killed: [2], loss: undefined });
+  await page.goForward();
+  await expect.poll(() => savedRun(page)).toEqual({ killed: [2], loss: '1%' });
+});
