@@ -20,19 +20,18 @@ export function named(app, name) {
 }
 
 /**
- * Returns an action's button. `text` replaces the label on screen, but screen readers still get the label.
+ * Returns an action's button. `text` replaces the label, for screen readers too. Set `keepsLabel` if the layout can hide
+ * that text.
  * @param {App} app
  * @param {ActionName} name
- * @param {{ look?: string, text?: unknown, args?: unknown[], icon?: boolean, label?: string }} [shape]
+ * @param {{ look?: string, text?: unknown, args?: unknown[], icon?: boolean, keepsLabel?: boolean }} [shape]
  */
-export function button(app, name, { look = '', text, args = [], icon = false, label = named(app, name)[0] } = {}) {
+export function button(app, name, { look = '', text, args = [], icon = false, keepsLabel = icon } = {}) {
   const { on, keys, icon: sign } = app.gate.actions[name];
-  const [, help] = named(app, name);
+  const [label, help] = named(app, name);
   const title = keys && isKeyEnabled(keys[0]) ? `${help} (${keySign(keys[0])})` : help;
-  // An action without a name of its own goes by what stands on the button.
-  const isNamed = label !== name;
   return html`<button type="button" class="button ${look}" ?disabled=${!app.gate.can(name)}
-    title=${title} aria-label=${(text !== undefined && isNamed) || icon ? label : nothing}
+    title=${title} aria-label=${keepsLabel ? label : nothing}
     aria-pressed=${on && app.run.shown ? String(on(app)) : nothing} data-action=${name}
     @click=${() => app.press(name, ...args)}>${sign && icon ? picture(sign) : (text ?? label)}</button>`;
 }
@@ -47,5 +46,5 @@ export function button(app, name, { look = '', text, args = [], icon = false, la
 export function entry(app, name, look = '', label = named(app, name)[0]) {
   const { keys } = app.gate.actions[name];
   const key = keys && isKeyEnabled(keys[0]) ? html`<kbd aria-hidden="true">${keySign(keys[0])}</kbd>` : nothing;
-  return button(app, name, { look: `entry ${look}`, text: html`${label}${key}`, label });
+  return button(app, name, { look: `entry ${look}`, text: html`${label}${key}` });
 }

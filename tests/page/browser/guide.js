@@ -46,7 +46,7 @@ const expectCaption = (page, text) => eventually(page.locator('#sentence')).toCo
 async function expectSpreadInAbout(page, rounds) {
   const lastBar = page.getByRole('button', { name: /^Round \d+: 1,000 nodes$/ });
   await eventually(lastBar).toBeVisible();
-  const actual = Number(/\d+/.exec(await lastBar.getAttribute('aria-label')));
+  const actual = Number(/\d+/.exec(await lastBar.textContent()));
   expect(Math.abs(actual / rounds - 1), `The spread took ${actual} rounds`).toBeLessThan(0.15);
 }
 

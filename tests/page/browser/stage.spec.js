@@ -133,6 +133,6 @@ test('a run that is over can be sorted by who heard first, and looked at at any 
   await page.getByRole('button', { name: words.card.showPath }).click();
   await expect(panel).toContainText('Node 9 heard it');
   await expect(status(page)).toContainText(words.status.down(0));
-  await panel.getByRole('button', { name: words.actions.sort[0], exact: true }).click({ delay: 120 });
+  await panel.getByRole('button', { name: words.sorted.back, exact: true }).click({ delay: 120 });
   await expect(panel).not.toContainText('of 130');
 });

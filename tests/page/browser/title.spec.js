@@ -43,7 +43,7 @@ test('a size waits for Inject and shows the doubling, the next size recalls it, 
   await press(page, 'Inject');
   await expect(page.getByRole('button', { name: 'Round 2: 4 nodes' })).toBeVisible();
   await expect(status(page)).toContainText('50 of 50 say pizza');
-  const last = await page.getByRole('button', { name: /: 50 nodes$/ }).getAttribute('aria-label');
+  const last = await page.getByRole('button', { name: /: 50 nodes$/ }).textContent();
   await choose(page, '1,000');
   await expect(page.getByText(`Previous run: 50 nodes took ${/\d+/.exec(last)} rounds`)).toBeVisible();
   await choose(page, '50');
@@ -166,7 +166,7 @@ test('a shape is two clicks away, reaches everyone, and is recalled by the next'
   await expect(opener(page)).toContainText('50 nodes');
   await press(page, 'Inject');
   await expect(status(page)).toContainText('50 of 50 say pizza');
-  const last = await page.getByRole('button', { name: /: 50 nodes$/ }).getAttribute('aria-label');
+  const last = await page.getByRole('button', { name: /: 50 nodes$/ }).textContent();
   await choose(page, 'More…');
   await expect(option(page, 'Cube')).toBeFocused();
   await expectAccessible(page);

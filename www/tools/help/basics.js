@@ -25,9 +25,8 @@ function tool(app, dialog, name) {
     // The action of a tool that is open would close it.
     if (!isOpen) app.press(name);
   };
-  const label = name === 'presenter' ? words.top.present : named(app, name)[0];
   return html`<li><button type="button" class="button" aria-describedby="help-${name}"
-    ?disabled=${!isOpen && !app.gate.can(name)} @click=${open}>${label}</button>
+    ?disabled=${!isOpen && !app.gate.can(name)} @click=${open}>${named(app, name)[0]}</button>
     <span id="help-${name}">${words.help.tools[name]}</span></li>`;
 }
 

@@ -44,7 +44,7 @@ export class Moment {
       const held = isSelected ? factsOf(inspected, 'variable').map(({ label, text }) => [label, text]) : [];
       return [...held, ...(printed.length > 0 ? [[said.prints(node), printed.join('\n')]] : [])].map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
     });
-    render(html`<div>${button(app, 'play', { look: 'plain', text: picture(run.playing ? 'pause' : 'play') })}
+    render(html`<div>${button(app, 'play', { look: 'plain', text: picture(run.playing ? 'pause' : 'play'), keepsLabel: true })}
         <input type="range" min="0" max=${Math.ceil(Math.max(run.clock, run.shown.seen))} aria-label=${words.timeline.name} aria-valuetext=${seconds(run.clock)} .value=${String(run.clock)} @input=${seek} @keyup=${pauseOnArrival}>
         <span class="in-flight">${said.inFlight(count(run.shown.in_flight))}</span>
         <output aria-hidden="true">${seconds(run.clock)}</output></div>

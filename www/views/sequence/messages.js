@@ -211,11 +211,11 @@ export function messageArrow(diagram, send, place) {
   const lostTry = clock >= (message.attempts[1]?.sent ?? 0) ? lostTryEnd(send, { from, to }) : null;
   const backdrop = { color: sameMessage(name, data.selected) ? COLOR.area : 'transparent', width: 26 };
   return svg`<g data-message=${send.name} data-from=${send.node} data-to=${send.peer} data-delivery=${delivery}
-    data-sent=${at}
-    role=${press ? 'button' : nothing} tabindex=${press ? 0 : nothing} cursor=${press ? 'pointer' : nothing}
-    aria-label=${press ? messageText(send, delivery) : nothing} @click=${select} @keydown=${onKey}>
+    data-sent=${at} cursor=${press ? 'pointer' : nothing} @click=${select} @keydown=${onKey}>
     ${place ? nothing : svg`<title>${messageText(send, delivery)}</title>`}
-    ${path(`M${from.x} ${from.y}L${to.x} ${to.y}`, backdrop)}${drawMessage(from, tip, variant)}
+    <g role=${press ? 'button' : nothing} tabindex=${press ? 0 : nothing}
+      aria-label=${press ? messageText(send, delivery) : nothing}>
+      ${path(`M${from.x} ${from.y}L${to.x} ${to.y}`, backdrop)}${drawMessage(from, tip, variant)}</g>
     ${lostTry ? drawMessage({ x: from.x, y: lostTry.y }, lostTry, 'lost') : nothing}
     ${place ? label(place.center.x, place.center.y, text, { ...style, anchor: 'middle' }) : nothing}
     ${nodeTag(diagram, send.node, from)}${nodeTag(diagram, send.peer, to)}</g>`;
