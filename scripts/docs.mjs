@@ -1,6 +1,5 @@
 // Updates the generated parts of the manual from the built engine and the glossary: `npm run docs`.
 import { readFile, writeFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
 import { loadEngine } from '../tests/page/lessons/engine.js';
 import { GROUPS } from '../www/lessons/course.js';
 import { filled } from '../www/lessons/takes.js';
@@ -193,7 +192,7 @@ export function updatePage(page, blocks) {
   });
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const blocks = generateBlocks(await loadEngine());
   for (const page of PAGES) await writeFile(page, updatePage(await readFile(page, 'utf8'), blocks));
 }

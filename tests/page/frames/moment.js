@@ -1,5 +1,4 @@
 // Free play at one moment of a scenario.
-import '../views/document.js';
 import { questionOf } from '../../../www/stage/question.js';
 import { FreePlay } from './free-play.js';
 

@@ -1,6 +1,5 @@
 // Keeps the links of this version's runs: `node tests/page/links/archive.js`, after a build. What is kept is never made anew: somebody may have it.
 import { readFile, writeFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
 import { pack, standingOf, unpack, withStanding } from '../../../www/session/link.js';
 import { loadEngine } from '../lessons/engine.js';
 import { RUNS } from './runs.js';
@@ -52,4 +51,4 @@ async function main() {
   await writeFile(FILE, `${JSON.stringify(kept, null, 1)}\n`);
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await main();
+if (import.meta.main) await main();

@@ -1,6 +1,5 @@
 // A stopped stopwatch shows the time that `gossip-lab` reports.
 // Needs pkg/, and `cargo build --profile optimized --features cli` or a path in GOSSIP_LAB.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

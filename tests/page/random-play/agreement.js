@@ -1,6 +1,5 @@
 // Finds the disagreements between the story, the questions, the stopwatch, the faces and the legend. Each check yields a
 // sentence for each.
-import '../views/document.js';
 import { isUp, NODE } from '../../../www/engine/frame.js';
 import { timedFrom } from '../../../www/engine/questions.js';
 import { colorCounts } from '../../../www/overlays/events/color-legend.js';

@@ -1,5 +1,4 @@
 // The stage shows one thing at a time: what happens now is bold, the past is thin, and a new action clears it.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sameMessage } from '../../../www/engine/frame.js';

@@ -1,5 +1,4 @@
 // Free play shows who told whom, and in how many rounds.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AnswerSummaries } from '../../../www/engine/answer-summary.js';

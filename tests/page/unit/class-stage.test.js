@@ -1,5 +1,4 @@
 // What the projector shows of a class: who has joined, and the students' names.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { countBox, distanceTo, overlaps } from '../../../www/stage/layout/boxes.js';

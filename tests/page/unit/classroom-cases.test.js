@@ -1,5 +1,4 @@
 // Classroom stories whose captions once misled. Times and senders are from `gossip-lab replay`'s event log.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stepWords } from '../../../www/captions/steps.js';

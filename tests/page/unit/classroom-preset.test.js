@@ -1,5 +1,4 @@
 // The engine's classroom preset gives an experiment the settings of the stage.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { presetRulesOf } from '../../../www/engine/classroom.js';

@@ -1,5 +1,4 @@
 // What the Code view draws is what the followed node has just run.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawListing } from '../../../www/views/listing.js';

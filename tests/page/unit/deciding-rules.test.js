@@ -1,5 +1,4 @@
 // Each rule below the nodes is checked against the messages and states of runs, not against the report that names it.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { arrivalText } from '../../../www/captions/network.js';

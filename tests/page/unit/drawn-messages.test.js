@@ -1,5 +1,4 @@
 // The messages that the Topology view draws are those of the run.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { view } from '../views/render.js';

@@ -1,5 +1,4 @@
 // The arrows of earlier rounds recede, but a projector must still show who told whom.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

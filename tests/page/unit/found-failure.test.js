@@ -1,5 +1,4 @@
 // A found failure tells its steps as they happen, names its cause, and can be found again from a link.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { momentsOf, notesOf } from '../../../www/tools/workbench/find-failure/explanation.js';

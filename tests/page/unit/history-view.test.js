@@ -1,5 +1,4 @@
 // The History view, on runs of the real engine.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { words } from '../../../www/words/words.js';

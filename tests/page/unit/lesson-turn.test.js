@@ -1,5 +1,4 @@
 // After “Your turn”, free play does not present what the lesson did as the user's doing.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import riak from '../../../www/lessons/course/riak.js';

@@ -1,5 +1,4 @@
 // The views of lessons and their tasks show what the captions say.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import merge from '../../../www/lessons/course/merge.js';

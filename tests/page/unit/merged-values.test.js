@@ -1,5 +1,4 @@
 // Hash trees, and the cards of merged or wiped values.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { view } from '../views/render.js';

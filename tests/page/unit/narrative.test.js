@@ -1,5 +1,4 @@
 // The steps, arrows, timers and tallies that tell how a question was answered.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stepWords } from '../../../www/captions/steps.js';

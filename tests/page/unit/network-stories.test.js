@@ -1,5 +1,4 @@
 // What free play says, and for how long, about cut links, shapes, one word from several nodes, and added nodes.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FATE } from '../../../www/engine/frame.js';

@@ -1,5 +1,4 @@
 // An action during an outage does not hide the fault that began it.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { durationText, stopwatchOf } from '../../../www/stage/question.js';

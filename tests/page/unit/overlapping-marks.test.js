@@ -1,5 +1,4 @@
 // Bubbles, rings, tags, glows and the status line stay true when actions overlap.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { NODE } from '../../../www/engine/frame.js';

@@ -1,5 +1,4 @@
 // Steps, counts and captions belong to their own action. Times and senders are from `gossip-lab replay`'s event log.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stepWords } from '../../../www/captions/steps.js';

@@ -1,5 +1,4 @@
 // The page's words for manual failovers, rolling restarts, failed lookups, lost writes and heartbeats.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { at } from '../frames/moment.js';

@@ -1,5 +1,4 @@
 // Nobody waits, and nobody misses it: playback spends its time on steps, causes and rounds.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { primaries } from '../../../www/actions/targets.js';

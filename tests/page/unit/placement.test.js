@@ -1,5 +1,4 @@
 // In free play, a tally, a bubble or a timer's label must be read as its own node's.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { distanceTo } from '../../../www/stage/layout/boxes.js';

@@ -1,5 +1,4 @@
 // The picture of a question: its geometry, and whether its labels and values are true of the run.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { distanceToPath, lengthOf, pathBetween, pointAt } from '../../../www/stage/layout/paths.js';

@@ -1,5 +1,4 @@
 // What the stage says stays true when actions follow one another at once.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';

@@ -1,5 +1,4 @@
 // A lecturer can walk through the story again, with the remote or by clicking its lines and steps.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Column } from '../../../www/overlays/events/column.js';

@@ -1,5 +1,4 @@
 // The stopwatch, the bars, Chart and the story count the same rounds.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

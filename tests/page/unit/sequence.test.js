@@ -1,5 +1,4 @@
 // The Sequence view, held to the trace under every protocol.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { actsOf } from '../../../www/engine/acts.js';

@@ -1,4 +1,3 @@
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { shareFound } from '../../../www/tools/workbench/spread.js';

@@ -1,5 +1,4 @@
 // Free play says whether a rumor is still being spread, and counts rounds from the update.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { receivedRounds } from '../../../www/engine/rounds.js';

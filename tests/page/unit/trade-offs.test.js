@@ -1,5 +1,4 @@
 // A seeded sample of tests/page/what-if/check.mjs, which `cargo xtask release` runs in full.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadEngine } from '../lessons/engine.js';

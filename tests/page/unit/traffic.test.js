@@ -1,5 +1,4 @@
 // Which arrows the stage chooses.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sameMessage } from '../../../www/engine/frame.js';

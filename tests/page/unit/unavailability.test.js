@@ -1,5 +1,4 @@
 // Redis's `clusterUpdateState` refuses clients in a minority, or for an unserved slot if full coverage is required.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { at } from '../frames/moment.js';

@@ -1,5 +1,4 @@
 // What a view declares is enough to show it in a tab and in a Markdown lesson.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ViewOptions } from '../../../www/tools/workbench/view-options.js';

@@ -1,5 +1,4 @@
 // What the State, Chart and Topology views draw is what the engine holds.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { KNOWS, LOOKS } from '../../../www/stage/colors.js';

@@ -1,5 +1,4 @@
 // In free play, each side of a partition has one unbroken wall, and only a blocked arrow meets it.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { distanceTo } from '../../../www/stage/layout/boxes.js';

@@ -1,5 +1,4 @@
 // Answers that once hid a harm, or blamed a change for what both values share.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';

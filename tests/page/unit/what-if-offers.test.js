@@ -1,5 +1,4 @@
 // The page says what a setting's own experiment does, and plays just that.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';

@@ -1,5 +1,4 @@
 // What every answer of What if must hold, whatever the size and the settings that the lecturer has kept.
-import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { measureWords } from '../../../www/tools/workbench/what-if/wording.js';

@@ -1,5 +1,4 @@
 // Plays a scenario on the real engine and renders views of it to markup, without a browser.
-import './document.js';
 import { readAct } from '../../../www/engine/acts.js';
 import { readSpread } from '../../../www/engine/answer-summary.js';
 import { VIEW_KINDS } from '../../../www/views/kinds.js';

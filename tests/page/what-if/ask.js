@@ -1,5 +1,4 @@
 // Asks What if's questions as the page does, without a browser.
-import '../views/document.js';
 import { changeSetup } from '../../../www/session/setup.js';
 import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
 import { experimentText } from '../../../www/tools/workbench/what-if/offers.js';

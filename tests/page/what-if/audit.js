@@ -54,18 +54,6 @@ export async function answersTo(glue, steps, seeds) {
   return answers;
 }
 
-/**
- * @template Item
- * @param {Item[]} items
- * @param {(item: Item) => string} keyOf
- * @returns {Map<string, Item[]>}
- */
-export function groupBy(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return groups;
-}
-
 /** @param {Comparison} comparison */
 const isClaim = ({ verdict }) => verdict === 'more' || verdict === 'less';
 
@@ -98,7 +86,7 @@ export function unexplained(answers) {
   // if it moves.
   const isConstant = ({ id }) => ['messages-per-node', 'total-messages'].includes(id);
   const declared = answers.filter(({ asked }) => !isConstant(asked) && !asked.is_extra);
-  const groups = groupBy(declared, ({ control, asked }) => `${control}: ${asked.id}`);
+  const groups = Map.groupBy(declared, ({ control, asked }) => `${control}: ${asked.id}`);
   const isInert = (/** @type {Answer[]} */ group) =>
     !group.some(({ shown }) => isClaim(shown)) && group.some(({ reason }) => !reason);
   return [...groups].flatMap(([name, group]) => (isInert(group) ? [name] : []));

@@ -4,9 +4,8 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
-import '../views/document.js';
 import { loadEngine } from '../lessons/engine.js';
-import { accuracy, answersTo, contradictions, describe, groupBy, unexplained } from './audit.js';
+import { accuracy, answersTo, contradictions, describe, unexplained } from './audit.js';
 import { protocolsOf, stepsOf } from './steps.js';
 
 const glue = await loadEngine();
@@ -17,7 +16,7 @@ async function main() {
   const options = { verbose: { type: 'boolean' }, seeds: { type: 'string', default: '200' } };
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const steps = (positionals.length > 0 ? positionals : protocolsOf(glue)).flatMap((name) => stepsOf(glue, name));
-  const controls = [...groupBy(steps, ({ control }) => control).values()];
+  const controls = [...Map.groupBy(steps, ({ control }) => control).values()];
   const answers = (await inWorkers(controls, Number(values.seeds))).flat();
   if (values.verbose) list('All answers', answers.map(describe));
   const { claims, reversed, large, overlooked, isSound, isSensitive } = accuracy(answers);
