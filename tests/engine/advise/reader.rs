@@ -169,7 +169,7 @@ fn secrets_and_terminal_escapes_are_never_echoed() {
 #[ignore = "slow"]
 fn a_truncated_file_is_read_or_rejected_with_a_reason() {
     for (_, text) in snippets() {
-        for end in (0..text.len()).step_by(3) {
+        for (end, _) in text.char_indices().step_by(3) {
             assert!(read(&text[..end], None).err().is_none_or(|refusal| refusal.problem.message.ends_with('.')));
         }
     }
