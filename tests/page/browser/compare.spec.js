@@ -20,7 +20,7 @@ test('fanout 1 against fanout 5: same start, same actions, one clock @journey', 
   expect(one).toBeLessThan(five);
   await resumeClock(page);
   await expect(right(page)).toHaveText('fanout 5');
-  await expectCaption(page, /^Fanout 1: .+ Fanout 5: all 100 in /);
+  await expectCaption(page, 'Fanout 1 versus fanout 5.');
   await press(page, 'Pause');
   const clusters = page.getByRole('group', { name: /cluster$/i });
   await clusters.last().getByRole('button', { name: /^Node 17,/ }).click({ delay: 120 });

@@ -85,7 +85,7 @@ test('in a lesson, a reload returns to both sides of This run, and Back to the s
   await enterSetting(page, 'fanout', '3');
   await expect(page.locator('.versus.right')).toHaveText('fanout 3');
   await page.reload();
-  await expect(caption).toHaveText(/Fanout 1: stuck at 4 of 8\. Fanout 3: stuck at 4 of 8/);
+  await expect(caption).toHaveText('Fanout 1 versus fanout 3.');
   await page.goBack();
   await expect(caption).toHaveText(/^By round 7/);
   await expect(page).toHaveURL(/lesson=split-and-heal&step=3/);
