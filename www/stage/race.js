@@ -11,17 +11,25 @@ const RIVAL = { ...FILLS.rival, size: 1 };
 
 /**
  * Returns the update that was still on its way to some nodes when the latest one was written, or ''.
- * @param {Pick<Scene, 'frame' | 'view' | 'question'>} scene
+ * @param {Scene['frame']} frame
  */
-export function rivalIn({ frame, view, question }) {
-  const { story, watched_says: latest } = frame;
-  // A lesson stages its own colors. Under a merge rule, no update says what a node shows.
-  if (!story || !latest || view.since !== null || (question && question.kind !== 'update')) return '';
-  const injects = story.lines.filter(({ event }) => event.type === 'action' && event.action === 'inject');
+export function rivalOf({ story }) {
+  const injects = story?.lines.filter(({ event }) => event.type === 'action' && event.action === 'inject') ?? [];
   const [earlier, later] = injects.slice(-2);
   // An update has no result if it was overwritten while it was still spreading.
   if (!later || earlier.result || earlier.event.type !== 'action') return '';
-  const rival = earlier.event.value ?? '';
+  return earlier.event.value ?? '';
+}
+
+/**
+ * Returns the update that has the rival's color on a stage, or ''.
+ * @param {Pick<Scene, 'frame' | 'view' | 'question'>} scene
+ */
+export function rivalIn({ frame, view, question }) {
+  const latest = frame.watched_says;
+  // A lesson stages its own colors. Under a merge rule, no update says what a node shows.
+  if (!latest || view.since !== null || (question && question.kind !== 'update')) return '';
+  const rival = view.sharedRival || rivalOf(frame);
   return rival === latest ? '' : rival;
 }
 
