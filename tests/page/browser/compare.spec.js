@@ -29,7 +29,7 @@ test('fanout 1 against fanout 5: same start, same actions, one clock @journey', 
   await expect(right(page)).toBeHidden();
 });
 
-test('This run ends with each time as the large number, and without the button bar it has its own Close', async ({ page }) => {
+test('This run ends with both times and what they count from, and without the button bar it has its own Close', async ({ page }) => {
   await page.addInitScript(() => {
     window.written = new Set();
     const { fillText } = CanvasRenderingContext2D.prototype;
@@ -46,9 +46,10 @@ test('This run ends with each time as the large number, and without the button b
     new MutationObserver(record).observe(document, { attributes: true, childList: true, subtree: true });
   });
   await compareSetting(page, 'fanout', '3');
-  await expectCaption(page, /^Fanout 1: all 20 in \d+\srounds\. Fanout 3: all 20 in \d+\srounds\.$/);
-  // The count has become the label of the time.
-  await expect.poll(() => page.evaluate(() => [...window.written])).toContain('20 of 20 say pizza');
+  await expectCaption(page, 'Fanout 1 versus fanout 3.');
+  await expect(page.locator('.this-run .result b')).toHaveText([/^\d+\srounds$/, /^\d+\srounds$/]);
+  await expect(page.locator('.this-run .result small')).toHaveText('after the update');
+  await expect.poll(() => page.evaluate(() => [...window.written])).toContain('20 of 20');
   expect(await page.evaluate(() => window.boxes.size)).toBe(1);
   await press(page, words.notice.close);
   await expect(right(page)).toBeHidden();

@@ -12,11 +12,12 @@ import { words } from '../../words/words.js';
 const capitalized = (text) => text.replace(/^\p{Ll}(?=\p{L})/u, (letter) => letter.toUpperCase());
 
 /**
- * Returns the values that the engine derives from other settings, such as the number of Redis masters.
+ * Returns the values that the engine derives from other settings, such as the number of Redis masters. A value that
+ * only repeats the size is left out.
  * @param {Run} run
  */
-function derivedValues({ protocol }) {
-  const derived = protocol.zeros.filter(({ kind }) => kind === 'automatic');
+function derivedValues({ protocol, setup }) {
+  const derived = protocol.zeros.filter(({ kind, value }) => kind === 'automatic' && value !== `${setup.nodes}`);
   return Object.fromEntries(derived.map(({ setting, value }) => [setting, value ?? '']));
 }
 
