@@ -86,7 +86,25 @@ test('in a lesson, a reload returns to both sides of This run, and Back to the s
   await expect(page.locator('.versus.right')).toHaveText('fanout 3');
   await page.reload();
   await expect(caption).toHaveText('Fanout 1 versus fanout 3.');
+  await expect(page.locator('.this-run .result b')).toHaveText(['4 of 8', '4 of 8']);
   await page.goBack();
   await expect(caption).toHaveText(/^By round 7/);
   await expect(page).toHaveURL(/lesson=split-and-heal&step=3/);
+});
+
+test('with What if open, the remote’s Forward never moves the paused lesson', async ({ page }) => {
+  await page.goto('index.html?present#lesson=swim&step=5');
+  await expect(page.locator('.lesson')).toBeVisible();
+  await page.keyboard.press('F5');
+  await expect(page.locator('#what-if-loss')).toHaveValue(/^0/);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.versus.right')).toHaveText('packet loss 10%');
+  for (const _ of ['pauses', 'resumes']) {
+    const before = await page.locator('#deck [data-action=play]').textContent();
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('#deck [data-action=play]')).not.toHaveText(before);
+  }
+  await expect(page.locator('.versus.right')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL(/lesson=swim&step=5/);
 });

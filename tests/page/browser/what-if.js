@@ -9,7 +9,7 @@
  */
 export async function chooseSetting(page, name) {
   const listed = page.locator(`#what-if [data-setting=${name}]`);
-  const others = page.locator('#what-if [data-setting=seed]');
+  const others = page.locator('#what-if [data-setting]:last-child');
   const menu = page.locator('#what-if .chooser select');
   await others.or(menu).waitFor();
   if (await listed.isVisible()) await listed.click();
