@@ -1,7 +1,7 @@
 /**
  * Workers for everything that only computes, so that the engine of the run on screen never waits for it. The pool grows
  * on demand. A task takes an `AbortSignal`, and a canceled request that does not finish in time loses its worker. Only a
- * second run that is drawn, as in Compare, gets a worker of its own, from `app.another()`.
+ * second run that is drawn, as in This run, gets a worker of its own, from `app.another()`.
  */
 
 /** @import { EngineClient } from './client.js' */

@@ -245,7 +245,7 @@ test('a restricted link and a recording offer only what they allow', async ({ pa
   await expect(actions(page)).toHaveCount(0);
 });
 
-test('in Compare, a card reads its own side, and acts on both', async ({ page }) => {
+test('in This run, a card reads its own side, and acts on both', async ({ page }) => {
   await openRun(page, 'protocol mail\nnodes 4\nat 0s inject 1 exam');
   await compareSetting(page, 'loss', '100%');
   const [left, right] = [page.locator('#stage'), page.locator('#twin')];

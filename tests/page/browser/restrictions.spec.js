@@ -20,7 +20,7 @@ test('unticking Partition in Riak leaves Write and Read', async ({ page }) => {
 test('a lock holds in the Lab, and in the tools that choose their own settings', async ({ page }) => {
   await openRun(page, 'nodes 20', '?lock=all');
   await expect(page.locator('#more [data-action=theme]')).toBeAttached();
-  for (const tool of ['compare', 'lab', 'cluster', 'program']) {
+  for (const tool of ['whatIf', 'lab', 'cluster', 'program']) {
     await expect(page.locator(`[data-action=${tool}]`)).toHaveCount(0);
   }
   await openRun(page, 'nodes 20', '?lock=fanout');

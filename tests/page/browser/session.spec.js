@@ -264,7 +264,7 @@ const MOVES = {
   compare: {
     when: ({ state }) => state.activity === 'free',
     async make(page) {
-      await act(page, 'compare');
+      await page.keyboard.press('v');
       await enterSetting(page, 'seed', '77');
       await expect(page.locator('#twin')).toBeVisible();
       await page.goBack();

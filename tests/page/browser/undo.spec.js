@@ -51,7 +51,7 @@ test('Undo takes back one gesture at a time, also after a reload, and the next a
   await expect(node(page, 4)).toHaveText(/down/);
 });
 
-test('Compare follows Undo, of an added node and of an action from before it began', async ({ page }) => {
+test('This run follows Undo, of an added node and of an action from before it began', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 6');
   await kill(page, 2);
   await compareSetting(page, 'fanout', '3');

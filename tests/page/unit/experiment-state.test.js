@@ -70,7 +70,7 @@ class Lecture {
     // Like any new history entry, the experiment's drops those ahead.
     if (this.state.isOpen) this.runs.length = this.place + 1;
     if (event === 'change' || event === 'find') await this.page.navigation.openExperiment({ name: event });
-    // The clock runs on during a search, and Compare rewinds it.
+    // The clock runs on during a search, and This run rewinds it.
     if (event === 'search' || event === 'compare') this.page.run.frame.now = 99;
     if (event !== 'keep') return;
     this.place += 1;

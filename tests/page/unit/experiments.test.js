@@ -1,4 +1,4 @@
-// What if, Find a failure and Compare on the real App: what they play, and what they leave behind.
+// What if, Find a failure and This run on the real App: what they play, and what they leave behind.
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -306,7 +306,7 @@ test('a size that is kept from This run keeps its clock through the next change'
   assert.deepEqual([app.run.shown.nodes, app.setup.knobs.fanout, app.setup.knobs.clock], [50, '2', undefined]);
 });
 
-test('Compare gets its turn behind a change that is still on its way', async () => {
+test('This run gets its turn behind a change that is still on its way', async () => {
   await lecture(SWIM, ['kill 3']);
   await press('whatIf');
   let isDone = false;
@@ -331,7 +331,7 @@ test('Show the results goes on until both sides have theirs', async () => {
   await change('node-timeout', '3s');
   await press('skipToResults');
   await frame(0);
-  assert.match(caption(), /^Node timeout 15s: node \d replaced 1 .+ Node timeout 3s: node \d replaced 1 /);
+  for (const { run } of [app, app.beside]) assert.equal(run.shown.story.lines[0].result.takeovers[0].replaced, 1);
   // Redis Cluster's specification: a failover follows within seconds of the node timeout.
   assert.ok(app.run.shown.now < 30e6 && !app.gate.can('skipToResults'));
 });

@@ -2,7 +2,7 @@ import type { EngineClient } from '../../engine/client.js';
 import type { Run } from '../../session/run.js';
 import type { Stage } from '../../stage/stage.js';
 
-/** The run that a card reads. In Compare, each stage has its own. */
+/** The run that a card reads. In This run, each stage has its own. */
 export interface Source {
   run: Run;
   client: EngineClient;

@@ -19,7 +19,7 @@ function gesture(text) {
  * @param {Tool} name
  */
 function tool(app, dialog, name) {
-  const isOpen = name === 'compare' ? Boolean(app.beside) : app.gate.actions[name].on?.(app);
+  const isOpen = app.gate.actions[name].on?.(app);
   const open = () => {
     dialog.close();
     // The action of a tool that is open would close it.

@@ -17,7 +17,6 @@ export const help = {
     lessons: 'Kurze Lektionen ansehen, Unterricht planen.',
     presenter: 'Mit Beamer und Fernbedienung arbeiten.',
     whatIf: 'Paketverlust, mehr Knoten, andere Protokolle testen.',
-    compare: 'Zwei Läufe nebeneinander sehen.',
     lab: 'Eine Einstellung über viele Läufe auswerten.',
     findFailure: 'Störungen suchen, an denen das Protokoll scheitert.',
     workbench: 'Alle Einstellungen, Code und Diagramme sehen.',

@@ -18,7 +18,6 @@ export const help = {
     lessons: 'Follow a short lesson, or plan a class.',
     presenter: 'Fill a projector, and use a remote.',
     whatIf: 'Try packet loss, more nodes or another protocol.',
-    compare: 'Watch two runs side by side.',
     lab: 'Chart the effect of a setting over many runs.',
     findFailure: 'Search for faults that break the protocol.',
     workbench: 'See all settings, the code and diagrams.',

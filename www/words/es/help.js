@@ -17,7 +17,6 @@ export const help = {
     lessons: 'Sigue una lección o prepara una clase.',
     presenter: 'Usa un proyector y un mando.',
     whatIf: 'Prueba con pérdidas, más nodos u otro protocolo.',
-    compare: 'Mira dos pruebas lado a lado.',
     lab: 'Mide el efecto de un ajuste en muchas pruebas.',
     findFailure: 'Busca averías que rompan el protocolo.',
     workbench: 'Consulta ajustes, código y diagramas.',
