@@ -225,9 +225,14 @@ pub fn of_registry(registry: &Registry) -> Catalog {
     }
 }
 
-/// Returns the catalog entry of a run's protocol, with that run's message kinds, commands and node groups.
+/// Returns the catalog entry of a run's protocol, with that run's message kinds, commands and node groups. Its
+/// trade-offs leave out the settings that the run [ignores](Registry::ignored_settings).
 pub fn of_run<'a>(registry: &Registry, run: &'a dyn Engine) -> Option<ProtocolEntry<'a>> {
-    Some(describe(registry.find(&run.setup().protocol).ok()?, run.describe()))
+    let setup = run.setup();
+    let ignored = registry.ignored_settings(&setup);
+    let mut description = run.describe();
+    description.trade_offs.retain(|setting| !ignored.contains(setting));
+    Some(describe(registry.find(&setup.protocol).ok()?, description))
 }
 
 fn describe<'a>(entry: &Entry, names: Description<'a>) -> ProtocolEntry<'a> {

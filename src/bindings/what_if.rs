@@ -11,12 +11,22 @@ use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 
 /// Returns two setups to compare: before and after changing `setting` to `value`. If the setup `script` is given, the
-/// changed setup uses its commands.
+/// changed setup uses its commands. If `keeps_size` is true, no other setting adds nodes.
 #[wasm_bindgen]
-pub fn change(setup: JsValue, setting: &str, value: &str, script: JsValue) -> Result<JsValue, JsValue> {
+pub fn change(
+    setup: JsValue,
+    setting: &str,
+    value: &str,
+    script: JsValue,
+    keeps_size: Option<bool>,
+) -> Result<JsValue, JsValue> {
     let setup: Setup = from_js(setup)?;
     let script = if script.is_undefined() { setup.clone() } else { from_js(script)? };
-    let mut change = registry().change(&setup, setting, value, &script);
+    let mut change = if keeps_size == Some(true) {
+        registry().change_at_size(&setup, setting, value, &script)
+    } else {
+        registry().change(&setup, setting, value, &script)
+    };
     change.problems.extend(too_many_nodes(&change.after));
     Ok(to_js(&change))
 }

@@ -5,6 +5,7 @@ use crate::report::Reason;
 pub fn sentence(reason: Reason) -> &'static str {
     match reason {
         Reason::NoUpdate => "No update was injected.",
+        Reason::NoDeletion => "No value was deleted.",
         Reason::NoCrash => "No node has crashed.",
         Reason::NoRequests => "No client made such a request.",
         Reason::NoAnswers => "No request succeeded.",

@@ -56,6 +56,11 @@ pub enum Measure {
     TotalMessages,
     /// The most messages that one node sends and is sent within one second, whether or not they arrive.
     BusiestNode,
+    /// Bytes sent per second, divided by the same number of nodes as [`MessagesPerNode`](Self::MessagesPerNode).
+    BytesPerNode,
+    /// The number of deleted values that a live node has after the last command, although their tombstones have
+    /// expired.
+    ResurrectedValues,
 }
 
 /// The unit of a [`Measure`].
@@ -73,6 +78,7 @@ pub enum Unit {
     BytesPerSecond,
     PerMinute,
     Messages,
+    Values,
 }
 
 /// What must have happened in a run for a [`Measure`] to have a value.
@@ -93,6 +99,8 @@ pub enum Action {
     ConcurrentWrites,
     /// A rolling restart has begun.
     RollingRestart,
+    /// A value was deleted.
+    Deletion,
 }
 
 impl Measure {
@@ -116,7 +124,8 @@ impl Measure {
             Self::FalseAlarms => Unit::PerMinute,
             Self::Messages | Self::MessagesPerNode | Self::BusiestNode => Unit::PerSecond,
             Self::TotalMessages => Unit::Messages,
-            Self::Bytes => Unit::BytesPerSecond,
+            Self::Bytes | Self::BytesPerNode => Unit::BytesPerSecond,
+            Self::ResurrectedValues => Unit::Values,
         }
     }
 
@@ -128,7 +137,8 @@ impl Measure {
     /// Returns whether the measure counts something that goes wrong, rather than a delay or a use of resources.
     pub(crate) fn is_harm(self) -> bool {
         // Every share is one of failures, such as missed nodes or stale reads.
-        self.unit() == Unit::Share || matches!(self, Self::FalseAlarms | Self::FalseDeaths | Self::OutageTime)
+        self.unit() == Unit::Share
+            || matches!(self, Self::FalseAlarms | Self::FalseDeaths | Self::OutageTime | Self::ResurrectedValues)
     }
 
     /// Returns the action that the measure requires, or `None` if it has a value in every run.
@@ -142,13 +152,15 @@ impl Measure {
             }
             Self::LostWrites => Some(Action::ConcurrentWrites),
             Self::FalseDeaths => Some(Action::RollingRestart),
+            Self::ResurrectedValues => Some(Action::Deletion),
             Self::FalseAlarms
             | Self::BelievedDead
             | Self::StandbyNodes
             | Self::Messages
             | Self::MessagesPerNode
             | Self::BusiestNode
-            | Self::Bytes => None,
+            | Self::Bytes
+            | Self::BytesPerNode => None,
         }
     }
 }
@@ -249,4 +261,6 @@ pub enum Reason {
     /// Never recovers: a shard's replicas have not reached their master since they started, so none stands for
     /// election.
     ReplicaNotSynced,
+    /// No value: no value was deleted.
+    NoDeletion,
 }

@@ -44,6 +44,11 @@ pub enum Schedule {
     RollingRestart,
     /// Like `PauseCrash`, but pause the last node, and crash node 1, which is a master.
     PauseCrashMaster,
+    /// Crash the last node, inject an update, and restart the node when a rumor with a stop rule has usually ended.
+    CrashUpdateRestart,
+    /// Let a value spread, crash the last node, delete the value, and restart the node after the shorter of the
+    /// compared grace periods, but within the longer one.
+    CrashRemoveRestart,
 }
 
 /// How many nodes the fault of a [`Schedule`] hits.

@@ -29,6 +29,9 @@ pub struct TradeOff {
     pub other_settings: &'static [(&'static str, &'static str)],
     /// The smallest cluster in which the setting's own experiment shows its cost at all.
     pub(crate) needed_nodes: u32,
+    /// A setting whose automatic value grows with the cluster, and which a change of this setting must not lower.
+    /// [`Registry::change`](crate::registry::Registry::change) adds nodes instead.
+    pub(crate) kept_setting: Option<&'static str>,
 }
 
 /// The highest value of a setting that a cluster can use.
@@ -102,6 +105,7 @@ impl TradeOff {
             victims: Victims::One,
             other_settings: &[],
             needed_nodes: 0,
+            kept_setting: None,
         }
     }
 
@@ -123,6 +127,11 @@ impl TradeOff {
     /// Sets the smallest cluster in which the setting's own experiment shows its cost at all.
     pub(crate) const fn needing_nodes(self, needed_nodes: u32) -> Self {
         Self { needed_nodes, ..self }
+    }
+
+    /// Declares that a change adds nodes, rather than lower the automatic value of `setting`.
+    pub(crate) const fn keeping(self, setting: &'static str) -> Self {
+        Self { kept_setting: Some(setting), ..self }
     }
 
     /// Declares that values above `cap` have no further effect.
@@ -194,6 +203,14 @@ pub(crate) mod common {
     /// The default trade-offs, for a protocol that declares none.
     pub const SPREAD: &[TradeOff] = &[SPREAD_NODES, SPREAD_LOSS, SPREAD_LATENCY, SPREAD_TOPOLOGY];
 
+    /// The effects of the tombstones' grace period. Only anti-entropy tells a restarted node about a deletion.
+    pub const GRACE: TradeOff = TradeOff::new(
+        "grace",
+        &[Impact::gain(ResurrectedValues, Falls), Impact::cost(Bytes, Varies).unless(Reason::DiskNotModeled)],
+    )
+    .under(Schedule::CrashRemoveRestart)
+    .with_settings(&[("anti-entropy", "true")]);
+
     pub const DETECTION_NODES: TradeOff = TradeOff::new(
         "nodes",
         &[Impact::gain(DetectionTime, Rises).unless(Reason::TimersDominate), Impact::cost(Messages, Rises)],
@@ -210,6 +227,17 @@ pub(crate) mod common {
     );
     /// The effects of raising a failure detector's timeout or threshold: slower detection, but fewer false alarms.
     pub const TIMEOUT: &[Impact] = &[Impact::gain(DetectionTime, Rises), Impact::cost(FalseAlarms, Falls)];
+
+    /// The effects of the time between heartbeats. Under the same timeout, fewer heartbeats tolerate less loss.
+    pub const HEARTBEAT_INTERVAL: TradeOff = TradeOff::new(
+        "interval",
+        &[
+            Impact::gain(DetectionTime, Varies).unless(Reason::TimersDominate),
+            Impact::cost(Bytes, Falls),
+            Impact::cost(BelievedDead, Rises),
+        ],
+    )
+    .under(Schedule::LossCrash);
 
     /// The effects of memberlist's `profile` setting. `local` is not ranked for detection time: it is faster than `lan`
     /// only until loss makes its nodes drop one another.

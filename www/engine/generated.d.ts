@@ -1347,13 +1347,13 @@ export type Mark = {
 export type MarkKind = "suspect" | "dead" | "alive" | "false-positive" | "peak";
 
 /** A quantity that “What if” compares. Less is better in all of them. */
-export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths" | "messages-per-node" | "total-messages" | "busiest-node";
+export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths" | "messages-per-node" | "total-messages" | "busiest-node" | "bytes-per-node" | "resurrected-values";
 
 /** Whether a measure is a setting's benefit or its cost. */
 export type MeasureRole = "gain" | "cost";
 
 /** The unit of a [`Measure`]. */
-export type MeasureUnit = "seconds" | "share" | "nodes" | "per-second" | "bytes-per-second" | "per-minute" | "messages";
+export type MeasureUnit = "seconds" | "share" | "nodes" | "per-second" | "bytes-per-second" | "per-minute" | "messages" | "values";
 
 /** One measure's result in one run. */
 export type Measured = {
@@ -1369,7 +1369,7 @@ export type Measured = {
   at: number, };
 
 /** What must have happened in a run for a [`Measure`] to have a value. */
-export type MeasuredAction = "inject" | "crash" | "requests" | "average" | "concurrent-writes" | "rolling-restart";
+export type MeasuredAction = "inject" | "crash" | "requests" | "average" | "concurrent-writes" | "rolling-restart" | "deletion";
 
 /** The kind of a result. */
 export type MeasuredKind = "value" | "not-within" | "never" | "none";
@@ -1786,9 +1786,12 @@ export type Offer = {
   victims: number,
   /** The fraction of packets that the experiment drops, if any. */
   loss: number | null,
-  /** The length of the experiment's pause, in microseconds. */
+  /** The length of the experiment's pause, or the time from its deletion to the restart, in microseconds. */
   pause: number | null,
-  /** The other settings that the experiment changes in both runs. One of them may be `nodes`. */
+  /**
+   * The other settings that the experiment changes in both runs. One of them may be `nodes`, to which the
+   * run with the new value can add: see [`Registry::change`](crate::registry::Registry::change).
+   */
   settings: Array<OfferedSetting>,
   /** The measure that the experiment is meant to affect. */
   shows: Measure,
@@ -1955,7 +1958,9 @@ export type Question = {
    */
   suggestion: Offer | null,
   /** The setting's cap, if the old or the new value is above it. */
-  cap: ValueCap | null, };
+  cap: ValueCap | null,
+  /** What else differs between the two runs: the size, and each automatic value. */
+  side_effects?: Array<SideEffect>, };
 
 /** The kind of action whose effect is tracked. */
 export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair" | "set";
@@ -2056,7 +2061,7 @@ export type Questions = {
  *
  * "Never" below means that the awaited event, such as full delivery or the end of an outage, does not happen.
  */
-export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled" | "tombstones-expired" | "price-not-modeled" | "replica-not-synced";
+export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled" | "tombstones-expired" | "price-not-modeled" | "replica-not-synced" | "no-deletion";
 
 /** An error that explains why the input cannot be analyzed. */
 export type Refusal = {
@@ -2223,7 +2228,7 @@ export type Sample = {
   limits: Array<Limit>, };
 
 /** An experiment that “What if” can offer. */
-export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition" | "concurrent-writes" | "rolling-restart" | "pause-crash-master";
+export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition" | "concurrent-writes" | "rolling-restart" | "pause-crash-master" | "crash-update-restart" | "crash-remove-restart";
 
 /** What to measure, and for how long. Use the same scope for both setups of a comparison. */
 export type Scope = {
@@ -2322,6 +2327,15 @@ export type Shards = {
   orphaned: number,
   /** The number of shards that no running node serves, and that include keys of which no running node has a replica. */
   lost: number, };
+
+/** A value that a change of another setting has changed. */
+export type SideEffect = {
+  /** The name of a setting, or `nodes`. */
+  setting: string,
+  /** The value that takes effect in the old run, as written in a scenario. */
+  before: string,
+  /** The value that takes effect in the new run. */
+  after: string, };
 
 /** Where the value of a setting comes from. */
 export type Source = "file" | "assumed";

@@ -19,7 +19,7 @@ const MIN_DIFFERENCE: f64 = 0.05;
 /// The relative difference at which two means count as different, even if the medians are close.
 const NOTABLE_DIFFERENCE: f64 = 0.15;
 /// If medians or means differ by this fraction, an insignificant result is reported as unclear rather than the same.
-const LARGE_DIFFERENCE: f64 = 0.2;
+pub(super) const LARGE_DIFFERENCE: f64 = 0.2;
 /// If the numbers of unfinished runs differ by this fraction of all runs, an insignificant result is also unclear.
 const LARGE_GAP: f64 = 0.1;
 
@@ -176,7 +176,7 @@ fn gap([a, b]: [usize; 2], pairs: usize) -> f64 {
 }
 
 /// Returns whether two numbers differ by at least a share of the larger one.
-fn differ([a, b]: [f64; 2], share: f64) -> bool {
+pub(super) fn differ([a, b]: [f64; 2], share: f64) -> bool {
     a != b && a.min(b) <= (1.0 - share) * a.max(b)
 }
 

@@ -1,9 +1,14 @@
 //! Decides which differences are gains and costs. A verdict is neither if it only follows from another measure's, as
 //! when a rumor ends sooner because it dies out.
 
+use super::comparison::{LARGE_DIFFERENCE, differ};
 use super::{Comparison, MeasureSpec, Measured, Verdict, compare};
-use crate::report::{Measure, Role};
+use crate::report::{Action, Measure, Role, Unit};
 use serde::Deserialize;
+
+/// Bytes with the same verdict as the messages are worth a claim if the sizes of the average message differ by this
+/// fraction of the larger one.
+const NOTABLE_RESIZE: f64 = 0.5;
 
 /// One measure of a change, with its results for the same seeds on both sides.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -37,10 +42,18 @@ type Tested<'a> = (&'a Finding, Verdict);
 pub fn judge(findings: &[Finding]) -> Vec<Comparison> {
     let mut comparisons: Vec<_> = findings.iter().map(|finding| compare(&finding.before, &finding.after)).collect();
     let tested: Vec<_> = findings.iter().zip(comparisons.iter().map(|comparison| comparison.verdict)).collect();
+    let comparison_of = |id| findings.iter().position(|one| one.asked.id == id).map(|index| comparisons[index]);
+    let is_spread = findings.iter().any(|one| one.asked.id.action() == Some(Action::Inject));
+    let traffic = comparison_of(Measure::Messages).zip(comparison_of(Measure::Bytes));
     for (comparison, one) in comparisons.iter_mut().zip(&tested) {
+        let id = one.0.asked.id;
         comparison.follows_from = cause(*one, &tested);
+        if traffic.is_some_and(|(messages, bytes)| follows_messages(id, &messages, &bytes, is_spread)) {
+            comparison.follows_from = Some(Measure::Messages);
+            comparison.needs_more = false;
+        }
         // The load per node is there to show that it can stay flat, and a slight rise is no cost.
-        if comparison.follows_from.is_some() || one.0.asked.id == Measure::MessagesPerNode {
+        if comparison.follows_from.is_some() || matches!(id, Measure::MessagesPerNode | Measure::BytesPerNode) {
             comparison.effect = None;
         }
     }
@@ -76,6 +89,27 @@ fn cause((finding, verdict): Tested<'_>, all: &[Tested<'_>]) -> Option<Measure> 
         }
         _ => None,
     }
+}
+
+/// Returns whether a measure of bytes tells nothing that the messages do not. `messages` and `bytes` are the whole
+/// cluster's.
+fn follows_messages(measure: Measure, messages: &Comparison, bytes: &Comparison, is_spread: bool) -> bool {
+    let is_opposed = has_changed(messages.verdict) && has_changed(bytes.verdict) && messages.verdict != bytes.verdict;
+    if measure.unit() != Unit::BytesPerSecond || is_opposed {
+        return false;
+    }
+    // The cluster's bytes are told as a verdict, and those per node as a ratio, in which less is worth telling.
+    let is_same_claim = measure == Measure::Bytes && messages.verdict == bytes.verdict;
+    let share = if is_same_claim { NOTABLE_RESIZE } else { LARGE_DIFFERENCE };
+    let medians = |one: &Comparison| [one.before, one.after].map(|median| median.value.unwrap_or(0.0));
+    let [old_messages, new_messages] = medians(messages);
+    let [old_bytes, new_bytes] = medians(bytes);
+    // The sizes of the average message are cross-multiplied, because a run may send nothing.
+    let (old_size, new_size) = (old_bytes * new_messages, new_bytes * old_messages);
+    // In a larger cluster, more nodes are still waiting for the update, so their messages only seem smaller.
+    let has_grown = new_messages > old_messages;
+    let is_diluted = is_spread && measure == Measure::BytesPerNode && has_grown == (new_size < old_size);
+    is_diluted || !differ([old_size, new_size], share)
 }
 
 fn has_changed(verdict: Verdict) -> bool {

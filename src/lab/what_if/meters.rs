@@ -89,7 +89,9 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
         Measure::StandbyNodes => Box::new(|run, _| Next::Done(outages::standby_nodes(run))),
         Measure::OutOfDateTime => requests::out_of_date(span),
         Measure::StaleReads | Measure::FailedRequests | Measure::RequestLatency => requests::meter(measure, model),
-        Measure::MessagesPerNode => messages_per_node(span),
+        Measure::MessagesPerNode => rate_per_node(Measure::Messages, span),
+        Measure::BytesPerNode => rate_per_node(Measure::Bytes, span),
+        Measure::ResurrectedValues => Box::new(move |run, _| resurrected_values(span, run)),
         Measure::TotalMessages => Box::new(move |run, before| total_messages(span, run, before)),
         Measure::FalseAlarms | Measure::Messages | Measure::Bytes | Measure::BusiestNode => {
             let is_lossless = model.is_lossless();
@@ -156,6 +158,22 @@ fn lost_writes(span: Span, run: &dyn Trial) -> Next {
         }
     }
     Next::Done(Measured::value(f64::from(lost) / writes.len() as f64))
+}
+
+/// Counts the deleted values that have outlived their tombstones, once each is either gone or back at every live node.
+fn resurrected_values(span: Span, run: &dyn Trial) -> Next {
+    // A later command may restart a node that still has a value.
+    if run.awaits_commands() && run.now() < span.last_command {
+        return Next::At(span.last_command);
+    }
+    let values = Vec::from_iter(predicates::revived_values(run));
+    let count = Measured::value(values.len() as f64);
+    let is_settled = if values.is_empty() {
+        !predicates::has_superseded_value(run)
+    } else {
+        run.has_spread_ended() || values.iter().all(|value| value.knowing == run.tally().up)
+    };
+    if is_settled && !run.awaits_commands() { Next::Done(count) } else { span.poll(run.now(), count) }
 }
 
 /// Counts the nodes that were declared dead while running, as the metric `false_positives` does.
@@ -263,16 +281,16 @@ fn total_messages(span: Span, run: &dyn Trial, before: &Counters) -> Next {
     Next::Done(Measured::value((run.tally().sent - before.sent) as f64))
 }
 
-/// Measures the message rate of the average live node.
-fn messages_per_node(span: Span) -> Meter {
+/// Measures the traffic of the average live node. `total` is the measure of the whole cluster's traffic.
+fn rate_per_node(total: Measure, span: Span) -> Meter {
     let mut senders = 1;
     Box::new(move |run, before| {
         // A node that crashes during the window has sent some of its messages.
         senders = run.tally().up.max(senders);
-        let per_node = |total: Measured| Measured { value: total.value.map(|rate| rate / f64::from(senders)), ..total };
-        match rate(Measure::Messages, span, false, run, before) {
-            Next::Done(total) => Next::Done(per_node(total)),
-            Next::Provisional(total, at) => Next::Provisional(per_node(total), at),
+        let per_node = |sum: Measured| Measured { value: sum.value.map(|rate| rate / f64::from(senders)), ..sum };
+        match rate(total, span, false, run, before) {
+            Next::Done(sum) => Next::Done(per_node(sum)),
+            Next::Provisional(sum, at) => Next::Provisional(per_node(sum), at),
             pending => pending,
         }
     })

@@ -32,6 +32,8 @@ pub struct Model {
     pub(crate) usual_nodes: u32,
     /// The action to measure if the commands contain none, and the protocol has a choice.
     pub(crate) preferred_action: Option<Action>,
+    /// The settings that have no effect in this scenario.
+    pub(crate) ignored_settings: Vec<&'static str>,
     start: Start,
 }
 
@@ -54,6 +56,7 @@ pub fn model<P: Protocol>(settings: Settings, mut commands: Vec<Timed>) -> Resul
         offered: None,
         usual_nodes: 0,
         preferred_action: None,
+        ignored_settings: Vec::new(),
         horizon: P::horizon(&final_settings).unwrap_or_default(),
         start: |settings, commands| Ok(Box::new(Simulation::<P, TrialObserver>::new(settings, commands)?)),
         settings,
@@ -95,6 +98,14 @@ impl Model {
     /// Returns whether the protocol measures the effect of any of its settings by how an update spreads.
     pub(crate) fn spreads_updates(&self) -> bool {
         self.trade_offs.iter().any(|trade_off| trade_off.action() == Some(Action::Inject))
+    }
+
+    /// Returns the setting whose automatic value a change of `setting` keeps by adding nodes, if there is one.
+    pub(crate) fn kept_by(&self, setting: &str) -> Option<&'static str> {
+        if self.ignored_settings.contains(&setting) {
+            return None;
+        }
+        self.trade_offs.iter().find(|trade_off| trade_off.setting == setting)?.kept_setting
     }
 
     /// Returns the commands regenerated for another seed or cluster size, if they end with a generated schedule.
@@ -192,7 +203,7 @@ impl Model {
             (Action::Inject | Action::Average, Command::Inject(..)) | (Action::Crash, Command::Kill(_)) => true,
             (Action::Average, Command::Custom(_) | Command::AddNode(_)) => true,
             (Action::ConcurrentWrites, Command::Inject(..) | Command::Remove(_)) => true,
-            (Action::RollingRestart, Command::Rolling(_)) => true,
+            (Action::RollingRestart, Command::Rolling(_)) | (Action::Deletion, Command::Remove(_)) => true,
             (Action::Requests, _) => self.is_request(command),
             _ => false,
         };
@@ -240,7 +251,7 @@ impl Model {
     pub(super) fn start_of(&self, action: Action) -> Option<Instant> {
         let times = self.times_of(action);
         match action {
-            Action::Inject | Action::RollingRestart => times.last().copied(),
+            Action::Inject | Action::RollingRestart | Action::Deletion => times.last().copied(),
             // A later write or deletion may replace the two on purpose, which would be no loss.
             Action::ConcurrentWrites => {
                 let last = *times.last()?;

@@ -22,6 +22,8 @@ const MAX_STORE_NODES: u32 = 20;
 const MAX_STORE_NODES_FOR_SEVERAL: u32 = 8;
 /// The minimum cluster size for a series of crashes.
 const MIN_SERIES_NODES: u32 = 12;
+/// The longest time by which a node's downtime exceeds the shorter of two grace periods.
+const MAX_OVERSTAY: Duration = Duration::from_secs(5);
 
 /// An experiment that is offered to the user to show the effect of a change.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -38,9 +40,10 @@ pub struct Offer {
     pub victims: u32,
     /// The fraction of packets that the experiment drops, if any.
     pub loss: Option<f64>,
-    /// The length of the experiment's pause, in microseconds.
+    /// The length of the experiment's pause, or the time from its deletion to the restart, in microseconds.
     pub pause: Option<u64>,
-    /// The other settings that the experiment changes in both runs. One of them may be `nodes`.
+    /// The other settings that the experiment changes in both runs. One of them may be `nodes`, to which the
+    /// run with the new value can add: see [`Registry::change`](crate::registry::Registry::change).
     pub settings: Vec<OfferedSetting>,
     /// The measure that the experiment is meant to affect.
     pub shows: Measure,
@@ -149,7 +152,8 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         // Further nodes would have no neighbors.
         _ if has_custom_graph && action == Action::Crash => current,
         _ if !adds_fault => current.max(for_crash),
-        Schedule::CrashSeries => current.max(MIN_SERIES_NODES).max(3 * (larger + 1)),
+        // The old value needs three masters. The new one has at least as many.
+        Schedule::CrashSeries => current.max(MIN_SERIES_NODES).max(3 * (values[0] + 1)),
         Schedule::Requests => current,
         Schedule::RollingRestart => storm.map_or(current, |storm| current.max(storm.nodes)),
         _ if action == Action::Requests => {
@@ -168,16 +172,14 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
     if let Some(storm) = storm {
         others.extend(storm.settings.iter().filter(|(name, _)| *name != setting));
     }
-    let has_victims = !matches!(action, Action::Inject | Action::ConcurrentWrites | Action::RollingRestart);
     let resized = (nodes != current).then(|| OfferedSetting { name: "nodes".into(), value: nodes.to_string() });
     let mut offer = Offer {
         id: action,
         commands: Vec::new(),
         schedule,
-        victims: if has_victims && schedule != Schedule::Requests { victims } else { 0 },
+        victims: if has_victims(schedule) { victims } else { 0 },
         loss: schedules::loss(schedule).map(|percent| f64::from(percent) / 100.0),
-        pause: matches!(schedule, Schedule::PauseCrash | Schedule::PauseCrashMaster)
-            .then(|| timing(models).pause.micros()),
+        pause: stated_pause(schedule, timing(models)).map(Duration::micros),
         settings: resized.into_iter().chain(changed_settings(&others, larger, after)).collect(),
         shows: shown_measure(&trade_off, &measures, models),
         lacks_fault: !is_required && lacks_crashes(schedule, victims, after),
@@ -185,7 +187,9 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
     let commands = offer.draw(models, current, is_required);
     offer.commands = commands.into_iter().map(|(at, text)| OfferedCommand { after: at.micros(), text }).collect();
     let is_special = trade_off.schedule == Some(schedule) || schedule == Schedule::CrashMaster;
-    let is_new = !offer.settings.is_empty() || is_special && !ends_with(after, &offer.commands);
+    // The offer's commands are drawn for the smaller cluster.
+    let smaller_run = if after.settings.nodes == current { after } else { before };
+    let is_new = !offer.settings.is_empty() || is_special && !ends_with(smaller_run, &offer.commands);
     (is_required || is_new).then_some(Plan { offer, is_required })
 }
 
@@ -235,7 +239,7 @@ impl Plan {
     }
 }
 
-/// Returns the schedule that performs an action and adds no other fault.
+/// Returns the schedule that performs an action, and adds no fault that its measures can do without.
 fn plain(action: Action, model: &Model, measures: &[MeasureSpec]) -> Schedule {
     let has_outage = measures.iter().any(|asked| asked.id == Measure::OutageTime);
     let has_servers = model.trade_offs.iter().any(|trade_off| trade_off.schedule == Some(Schedule::CrashServers));
@@ -247,6 +251,22 @@ fn plain(action: Action, model: &Model, measures: &[MeasureSpec]) -> Schedule {
         Action::Inject | Action::Average => Schedule::Update,
         Action::ConcurrentWrites => Schedule::ConcurrentWrites,
         Action::RollingRestart => Schedule::RollingRestart,
+        Action::Deletion => Schedule::CrashRemoveRestart,
+    }
+}
+
+/// Returns whether a schedule crashes, pauses or cuts off nodes. A rolling restart does not count.
+fn has_victims(schedule: Schedule) -> bool {
+    use Schedule::{ConcurrentWrites, LossUpdate, Requests, RollingRestart, Update};
+    !matches!(schedule, Update | LossUpdate | ConcurrentWrites | RollingRestart | Requests)
+}
+
+/// Returns the wait that a schedule derives from the two values of the setting, if it has one.
+fn stated_pause(schedule: Schedule, timing: Timing) -> Option<Duration> {
+    match schedule {
+        Schedule::PauseCrash | Schedule::PauseCrashMaster => Some(timing.pause),
+        Schedule::CrashRemoveRestart => Some(timing.downtime),
+        _ => None,
     }
 }
 
@@ -312,7 +332,19 @@ fn timing(models: [&Model; 2]) -> Timing {
         round: interval(&models[0].final_settings).max(interval(&models[1].final_settings)),
         noticed: models[0].time_scale().max(models[1].time_scale()),
         pause: Duration::from_micros((pause / precision).max(1) * precision),
+        downtime: downtime(models),
     }
+}
+
+/// Returns a time just above the shorter grace period. The rest of the longer one is left for the restarted node to
+/// receive a tombstone.
+fn downtime(models: [&Model; 2]) -> Duration {
+    if !models.iter().all(|model| model.settings.has("grace")) {
+        return Duration::ZERO;
+    }
+    let [a, b] = models.map(|model| model.settings.time("grace"));
+    let overstay = Duration::from_micros(a.micros().abs_diff(b.micros()) / 5);
+    a.min(b) + overstay.min(MAX_OVERSTAY)
 }
 
 /// Returns whether a run ends with these commands, at the same distances in time.

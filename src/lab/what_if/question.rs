@@ -4,7 +4,7 @@ use super::model::{Model, cuts_off};
 use super::{Offer, OwnWindow, Scope, plan};
 use crate::knob::Value;
 use crate::latency::Latency;
-use crate::report::{Action, Cap, Impact, Measure, Reason, Role, TradeOff, Trend, Unit};
+use crate::report::{Action, Cap, Impact, Measure, Reason, Role, Schedule, TradeOff, Trend, Unit};
 use crate::sim::command::link_commands::leaves_links_blocked;
 use crate::sim::interval;
 use crate::time::{Duration, Instant};
@@ -35,6 +35,22 @@ pub struct Question {
     pub suggestion: Option<Offer>,
     /// The setting's cap, if the old or the new value is above it.
     pub cap: Option<ValueCap>,
+    /// What else differs between the two runs: the size, and each automatic value.
+    #[cfg_attr(test, ts(as = "Option<Vec<SideEffect>>", optional))]
+    pub side_effects: Vec<SideEffect>,
+}
+
+/// A value that a change of another setting has changed.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct SideEffect {
+    /// The name of a setting, or `nodes`.
+    pub setting: &'static str,
+    /// The value that takes effect in the old run, as written in a scenario.
+    pub before: String,
+    /// The value that takes effect in the new run.
+    pub after: String,
 }
 
 /// The highest value of a setting that takes effect.
@@ -84,7 +100,8 @@ pub enum Direction {
     Less,
 }
 
-/// Returns what to measure for a change of `setting` from the scenario `before` to the scenario `after`.
+/// Returns what to measure for a change of `setting` from the scenario `before` to the scenario `after`. Leaves
+/// the side effects to the registry, which knows the automatic values.
 pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
     let measures = measures(before, after, setting);
     // An extra harm may need a longer or an earlier window, which must not change the other rates.
@@ -93,14 +110,20 @@ pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
         |spec: &MeasureSpec| OwnWindow { measure: spec.id, window: scope(vec![spec.id], [before, after]).window };
     let own_windows = extras.map(own_window).collect();
     let declared = measures.iter().filter(|spec| !spec.is_extra).map(|spec| spec.id).collect();
-    let scope = Scope { measures: ids(&measures), own_windows, ..scope(declared, [before, after]) };
+    let mut scope = Scope { measures: ids(&measures), own_windows, ..scope(declared, [before, after]) };
+    // Repairs go on after a rumor has ended, so their cost shows only in a window that lasts until the restart.
+    if declaration(before, after, setting).schedule == Some(Schedule::CrashUpdateRestart) {
+        let (first, last) = after.commanded();
+        let start = after.start_of(Action::Inject).unwrap_or(first);
+        scope.window = scope.window.max(round_up(last.since(start)).micros());
+    }
     let (offer, suggestion) = match plan(before, after, setting) {
         Some(plan) if plan.is_required => (Some(plan.offer), None),
         plan => (None, plan.map(|plan| plan.offer)),
     };
     let is_exceeded = |cap: &ValueCap| [before, after].iter().any(|model| magnitude(model, setting) > Some(cap.limit));
     let cap = setting_trade_off(before, after, setting).and_then(|trade_off| cap_of(trade_off, after));
-    Question { measures, scope, offer, suggestion, cap: cap.filter(is_exceeded) }
+    Question { measures, scope, offer, suggestion, cap: cap.filter(is_exceeded), side_effects: Vec::new() }
 }
 
 /// Returns the trade-off whose experiment shows a change of `setting`. It is empty if none is declared.
@@ -109,8 +132,12 @@ pub(super) fn declaration(before: &Model, after: &Model, setting: &str) -> Trade
     setting_trade_off(before, after, setting).or_else(of_protocols).copied().unwrap_or(TradeOff::new("", &[]))
 }
 
-/// Returns the trade-off that the protocol declares for `setting`, unless the protocol itself is being changed.
+/// Returns the trade-off that the protocol declares for `setting`, unless the protocol itself is being changed, or both
+/// runs ignore the setting.
 fn setting_trade_off(before: &Model, after: &Model, setting: &str) -> Option<&'static TradeOff> {
+    if [before, after].iter().all(|model| model.ignored_settings.contains(&setting)) {
+        return None;
+    }
     choose(after, setting).filter(|_| before.settings.protocol == after.settings.protocol && setting != "protocol")
 }
 
@@ -139,9 +166,12 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Meas
     };
     let ask = |impact: &Impact| MeasureSpec { is_hidden: impact.is_hidden, ..with_expectation(impact) };
     let is_peak = |impact: &&Impact| impact.measure == Measure::BusiestNode;
+    let is_total = |impact: &&Impact| impact.measure == Measure::TotalMessages;
     let is_load = |impact: &Impact| impact.measure == Measure::MessagesPerNode;
     let is_compared = |value| [before, after].iter().any(|model| model.settings.choice(setting) == value);
-    let modeled = impacts.iter().filter(|impact| !is_peak(impact) && !impact.unmodeled_value.is_some_and(is_compared));
+    let modeled = impacts
+        .iter()
+        .filter(|impact| !is_peak(impact) && !is_total(impact) && !impact.unmodeled_value.is_some_and(is_compared));
     let mut measures: Vec<_> = modeled.filter(|one| declared.is_some() || !is_load(one)).map(ask).collect();
     adapt(&mut measures, [before, after]);
     // A larger cluster sends more in total even if the load on each node is constant. During a spread, though, the
@@ -160,8 +190,12 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Meas
     // Under a stop rule, a higher rate may only mean that the same messages are sent sooner. Another update, or
     // the wait for a later command, would add messages that are no part of the spread.
     let has_total = |model: &Model| model.has_stop_rule() && model.times_of(Action::Inject) == [model.commanded().1];
-    if setting == "fanout" && has_rate && is_spread && has_total(before) && has_total(after) {
-        measures.push(measure_spec(Measure::TotalMessages, Role::Cost));
+    if let Some(total) = impacts.iter().find(is_total).map(ask).filter(|_| has_total(before) && has_total(after)) {
+        // A setting that moves the total may leave the rate alone, which covers only the start of the spread.
+        if let Some(rate) = measures.iter_mut().find(|spec| spec.id == Measure::Messages) {
+            rate.is_hidden |= total.expected.is_some();
+        }
+        measures.push(total);
     }
     // Append these, because scripts rely on the order of the rows.
     measures.extend(impacts.iter().filter(is_peak).map(ask));
@@ -174,6 +208,7 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Meas
         }
     }
     add_harms(&mut measures, [before, after]);
+    add_bytes(&mut measures, setting);
     let overlaps = |model: &Model| model.is_sloppy && model.clients.is_some_and(|clients| clients.quorums_overlap);
     for spec in &mut measures {
         if spec.id == Measure::StaleReads && overlaps(before) && overlaps(after) {
@@ -202,6 +237,20 @@ fn add_harms(measures: &mut Vec<MeasureSpec>, models: [&Model; 2]) {
         if !measures.iter().any(|spec| is_alike(spec.id)) && models.into_iter().all(applies) {
             measures.push(MeasureSpec { is_extra: true, ..measure_spec(harm, Role::Cost) });
         }
+    }
+}
+
+/// Appends the bytes wherever messages are measured, because fewer messages can be larger ones.
+fn add_bytes(measures: &mut Vec<MeasureSpec>, setting: &str) {
+    let Some(&messages) = measures.iter().find(|spec| spec.id == Measure::Messages) else { return };
+    // A change of size is about the load on a node, so its total only shows whether the messages have grown.
+    let is_about_size = setting == "nodes";
+    if !measures.iter().any(|spec| spec.id == Measure::Bytes) {
+        let is_hidden = messages.is_hidden || is_about_size;
+        measures.push(MeasureSpec { is_hidden, ..measure_spec(Measure::Bytes, messages.role) });
+    }
+    if is_about_size {
+        measures.push(measure_spec(Measure::BytesPerNode, Role::Cost));
     }
 }
 

@@ -134,6 +134,7 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
         results.push(Measured::none(match measure.action() {
             Some(Action::Crash | Action::RollingRestart) => Reason::NoCrash,
             Some(Action::Requests) => Reason::NoRequests,
+            Some(Action::Deletion) => Reason::NoDeletion,
             _ => Reason::NoUpdate,
         }));
         let own_window = scope.own_window(*measure);

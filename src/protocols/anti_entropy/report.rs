@@ -6,7 +6,7 @@ use crate::kit::content::{self, Content, Merged};
 use crate::kit::repair::Message;
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{Bytes, LostWrites, Messages, MessagesPerNode, SpreadTime};
-use crate::report::Trend::{Ranked, Rises, Varies};
+use crate::report::Trend::{Falls, Ranked, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Mechanisms, Merkle, Reason, TradeOff, common};
 use crate::settings::Settings;
@@ -36,6 +36,8 @@ const TRADE_OFFS: &[TradeOff] = &[
             Impact::cost(Bytes, Ranked(&["newest", "union", "or-set"])).except_for("last-writer"),
         ],
     ),
+    TradeOff::new("interval", &[Impact::gain(SpreadTime, Rises), Impact::cost(Messages, Falls)]),
+    common::GRACE,
 ];
 
 impl Reporter<Self> for AntiEntropy {

@@ -2,12 +2,11 @@
 
 use super::{AllToAllHeartbeats, Beat, Node, listing};
 use crate::protocol::{NodeId, Reporter, Update};
-use crate::report::Measure::{BelievedDead, Bytes, DetectionTime, Messages};
-use crate::report::Trend::{Falls, Rises, Varies};
+use crate::report::Measure::{DetectionTime, Messages};
+use crate::report::Trend::Varies;
 use crate::report::listing::Listing;
 use crate::report::{
-    Card, Clocks, Detector, Direction, Impact, Mechanisms, Progress, Reading, Reason, Row, Schedule, TradeOff, Wait,
-    common,
+    Card, Clocks, Detector, Direction, Impact, Mechanisms, Progress, Reading, Row, Schedule, TradeOff, Wait, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -18,15 +17,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_LOSS,
     common::DETECTION_LATENCY,
     TradeOff::new("timeout", common::TIMEOUT).under(Schedule::PauseCrash),
-    TradeOff::new(
-        "interval",
-        &[
-            Impact::gain(DetectionTime, Varies).unless(Reason::TimersDominate),
-            Impact::cost(Bytes, Falls),
-            Impact::cost(BelievedDead, Rises),
-        ],
-    )
-    .under(Schedule::LossCrash),
+    common::HEARTBEAT_INTERVAL,
     // The traffic grows with the square of the cluster's size, which a few nodes do not show.
     TradeOff::new("protocol", &[Impact::gain(DetectionTime, Varies), Impact::cost(Messages, Varies)]).needing_nodes(20),
     common::SPREAD_NODES,

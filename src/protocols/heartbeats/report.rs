@@ -20,6 +20,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     TradeOff::new("timeout", common::TIMEOUT).under(Schedule::PauseCrash),
     TradeOff::new("detector", &[Impact::gain(DetectionTime, Varies), Impact::cost(FalseAlarms, Varies)])
         .under(Schedule::LossCrash),
+    common::HEARTBEAT_INTERVAL,
     common::SPREAD_NODES,
     common::SPREAD_LOSS,
     common::SPREAD_LATENCY,

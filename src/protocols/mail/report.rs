@@ -17,6 +17,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     TradeOff::new("latency", &[Impact::cost(LastDelivery, Rises), Impact::cost(Missed, Flat)]),
     TradeOff::new("anti-entropy", &[Impact::gain(Missed, Falls), Impact::cost(Messages, Rises)])
         .under(Schedule::LossUpdate),
+    common::GRACE,
     // Direct mail is the fastest and the cheapest as long as no message is lost.
     TradeOff::new("protocol", &[Impact::cost(Missed, Varies)]).under(Schedule::LossUpdate),
 ];

@@ -3,7 +3,7 @@
 use super::{Half, Node, PushSum, listing};
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{EstimateError, EstimateTime, Messages};
-use crate::report::Trend::{Flat, Ranked, Rises};
+use crate::report::Trend::{Falls, Flat, Ranked, Rises};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Estimate, Fact, Impact, Item, Reason, Row, TradeOff, common};
 
@@ -24,6 +24,7 @@ const TRADE_OFFS: &[TradeOff] = &[
             Impact::cost(Messages, Flat).unless(Reason::SameSchedule),
         ],
     ),
+    TradeOff::new("interval", &[Impact::gain(EstimateTime, Rises), Impact::cost(Messages, Falls)]),
 ];
 
 impl Reporter<Self> for PushSum {

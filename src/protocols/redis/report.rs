@@ -26,9 +26,10 @@ const TRADE_OFFS: &[TradeOff] = &[
         &[Impact::cost(DetectionTime, Rises).unless(Reason::TimersDominate), Impact::cost(BelievedDead, Varies)],
     ),
     common::DETECTION_LATENCY,
-    // The number of nodes is fixed, so more replicas leave fewer masters to vote.
+    // Where the number of nodes is fixed, as in a sweep, more replicas leave fewer masters to vote.
     TradeOff::new("replicas", &[Impact::gain(OutageTime, Varies), Impact::cost(StandbyNodes, Rises)])
         .capped_at(Cap::Peers)
+        .keeping("masters")
         .under(Schedule::CrashSeries),
     TradeOff::new(
         "node-timeout",

@@ -5,12 +5,12 @@ use crate::kit::content::Payload;
 use crate::kit::table::Keys;
 use crate::kit::{cards, writes};
 use crate::protocol::{NodeId, Reporter, Update};
-use crate::report::Measure::{BusiestNode, Messages, SpreadTime};
-use crate::report::Trend::{Falls, Ranked, Rises};
+use crate::report::Measure::{BusiestNode, Messages, Missed, SpreadTime, TotalMessages};
+use crate::report::Trend::{Falls, Ranked, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Caption, Card, Direction, ExchangeStep, Fact, Impact, Item, Mechanisms, Merkle, Row, Section, StopRule,
-    TradeOff, common,
+    Cap, Caption, Card, Direction, ExchangeStep, Fact, Impact, Item, Mechanisms, Merkle, Row, Schedule, Section,
+    StopRule, TradeOff, common,
 };
 use crate::settings::Settings;
 
@@ -22,13 +22,37 @@ const TRADE_OFFS: &[TradeOff] = &[
     // A higher fanout sends the same messages in a shorter burst, which the average rate over a window does not show.
     TradeOff::new(
         "fanout",
-        &[Impact::gain(SpreadTime, Falls), Impact::cost(Messages, Rises).hidden(), Impact::cost(BusiestNode, Rises)],
+        &[
+            Impact::gain(SpreadTime, Falls),
+            Impact::cost(Messages, Rises).hidden(),
+            Impact::cost(TotalMessages, Varies),
+            Impact::cost(BusiestNode, Rises),
+        ],
     )
     .capped_at(Cap::Peers),
     TradeOff::new(
         "mode",
         &[Impact::gain(SpreadTime, Ranked(common::MODES)), Impact::cost(Messages, Ranked(&["push", "push-pull"]))],
     ),
+    // A rumor that has stopped never reaches a node that was down meanwhile.
+    TradeOff::new("anti-entropy", &[Impact::gain(Missed, Falls), Impact::cost(Messages, Rises)])
+        .under(Schedule::CrashUpdateRestart),
+    TradeOff::new(
+        "k",
+        &[
+            Impact::gain(Missed, Falls),
+            Impact::gain(SpreadTime, Varies),
+            Impact::cost(Messages, Varies),
+            Impact::cost(TotalMessages, Rises),
+        ],
+    )
+    // Anti-entropy would reach the nodes that the rumor misses, and its messages never end.
+    .with_settings(&[("anti-entropy", "false")]),
+    TradeOff::new(
+        "interval",
+        &[Impact::gain(SpreadTime, Rises), Impact::cost(Messages, Falls), Impact::cost(TotalMessages, Varies)],
+    ),
+    common::GRACE,
 ];
 
 impl<V: Payload> RumorOf<V> {

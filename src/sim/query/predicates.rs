@@ -46,6 +46,11 @@ pub(crate) fn revived_values(cluster: &dyn Cluster) -> impl Iterator<Item = &Upd
     pairs.filter(|pair| pair[1].forgotten && is_held_beyond(&pair[0], &pair[1])).map(|pair| &pair[0])
 }
 
+/// Returns whether a live node has a value that its writer has since replaced or deleted.
+pub(crate) fn has_superseded_value(cluster: &dyn Cluster) -> bool {
+    cluster.tally().updates().windows(2).any(|pair| is_held_beyond(&pair[0], &pair[1]))
+}
+
 fn is_held_beyond(older: &UpdateTally, newer: &UpdateTally) -> bool {
     older.update.subject == newer.update.subject && older.knowing > newer.knowing
 }

@@ -78,7 +78,7 @@ fn a_rumor_that_ends_sooner_because_it_dies_out_is_no_gain() {
     let text =
         Lab::new("what-if-symptom").text("what-if -n 20 --topology ring --set stop=sends --set k=30 --change k=3");
     let row = |label: &str| text.lines().find(|line| line.starts_with(label)).unwrap();
-    assert!(row("Nodes missed").contains(" cost ") && row("Messages").contains(" gain "), "{text}");
+    assert!(row("Nodes missed").contains(" cost ") && row("Total for").contains(" gain "), "{text}");
     assert!(row("Time until").ends_with("less") && !row("Time until").contains("gain"), "{text}");
     assert!(text.contains("This is no gain: it only follows from the change in “Nodes missed”."), "{text}");
 }

@@ -148,7 +148,7 @@ fn more_unfinished_runs_count_as_a_difference() {
     for (name, change, measure) in [
         ("what-if-unfinished-runs", "loss=2%", "spread-time"),
         ("what-if-infinite-sums", "loss=40%", "spread-time"),
-        ("what-if-redis-never-recovers", "replicas=2", "outage-time"),
+        ("what-if-redis-never-recovers", "masters=2", "outage-time"),
     ] {
         let answer = case(name, &format!("{change} --runs 100"));
         let comparison = comparison(&answer, measure);

@@ -75,7 +75,8 @@ fn false_alarms_are_measured_for_a_pause_that_ends() {
     let ask = |faults: &str| answer(&format!("--protocol heartbeat {faults} --change nodes=5 --runs 1"));
     assert!(medians(&ask("--at '3s pause 2' --at '11s resume 2'"), "believed-dead").iter().all(|share| *share > 0.0));
     let lasting = ask("--at '3s pause 2'");
-    assert_eq!(lasting["scope"]["measures"], json!(["detection-time", "messages", "messages-per-node"]));
+    let measures = json!(["detection-time", "messages", "messages-per-node", "bytes", "bytes-per-node"]);
+    assert_eq!(lasting["scope"]["measures"], measures);
 }
 
 /// Node 6 is a replica, so its fault causes no outage. A failover takes about 20 s.

@@ -1,6 +1,7 @@
 //! The `what-if` comparison: the fault schedules that it offers, its answers, and its statistical test.
 //! `tests/engine/cli/what_if.rs` checks what the command prints.
 
+mod bytes;
 mod cases;
 mod comparison;
 mod find_failure;
@@ -9,8 +10,10 @@ mod like_with_like;
 mod merge;
 mod offers;
 mod own_experiment;
+mod side_effects;
 mod storm;
 mod textbook;
+mod trade_offs;
 
 use serde_json::Value;
 use std::process::Command;

@@ -16,6 +16,14 @@ const GOSSIP: &str = "Van Renesse et al. 1998: a gossip-style detector sends one
 const FAILOVER: &str = "Redis Cluster specification: an election needs FAIL, and the votes of a majority of masters";
 const HINTS: &str = "DeCandia et al. 2007, Dynamo, section 4.6: hinted handoff keeps writes from failing";
 
+const BACKUP: &str = "Demers et al. 1987, section 1.5: anti-entropy backs up a rumor, which can fail to reach a site";
+const RESIDUE: &str =
+    "Demers et al. 1987, section 1.4, tables 1 and 2: a higher k lowers the residue, and adds traffic";
+const DEATH: &str = "Demers et al. 1987, section 2: items older than a discarded death certificate can be resurrected";
+const RATE: &str = "Van Renesse et al. 1998: less frequent gossip saves bandwidth, and needs a longer timeout";
+const ENTRIES: &str = "Van Renesse et al. 1998: each message lists every member, so its size grows with the cluster";
+
+const ROUNDS: &str = "Our reasoning: the number of rounds does not depend on their length, nor do a round's messages";
 const SERVER: &str = "Our reasoning: a server is one hop from everyone, and takes part in every exchange";
 const DELAY: &str = "Our reasoning: each hop takes longer, and a reply after its deadline counts as none";
 const SIZE: &str = "Our reasoning: more nodes send more, and the last of them learns later";
@@ -48,6 +56,15 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("rumor", "latency=1s", "+spread-time", DELAY),
     ("rumor", "protocol=central", "-spread-time +busiest-node", SERVER),
     ("rumor", "protocol=mail", "+missed -messages", DEMERS),
+    ("rumor", "anti-entropy=true --preset classroom", "-missed +messages", BACKUP),
+    ("rumor", "k=2 --preset classroom", "+missed -total-messages", RESIDUE),
+    ("rumor", "k=30 --preset classroom", "+total-messages", RESIDUE),
+    ("rumor", "k=4 --set stop=counter --set k=1", "-missed +total-messages", RESIDUE),
+    ("rumor", "interval=2s", "+spread-time -messages", ROUNDS),
+    ("rumor", "interval=2s --preset classroom", "+last-delivery -messages =total-messages", ROUNDS),
+    ("rumor", "grace=25s --preset classroom --set merge=tombstones", "+resurrected-values -bytes?", DEATH),
+    ("anti-entropy", "interval=500ms", "-spread-time +messages", ROUNDS),
+    ("anti-entropy", "grace=2m --set merge=tombstones", "-resurrected-values +bytes?", DEATH),
     ("anti-entropy", "latency=1s", "+spread-time", DELAY),
     ("anti-entropy", "nodes=20", "+spread-time +messages", SIZE),
     ("anti-entropy", "loss=50%", "+spread-time", LOSS),
@@ -58,6 +75,7 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("mail", "nodes=20", "+messages", SIZE),
     ("mail", "loss=30%", "+missed", LOSS),
     ("mail", "anti-entropy=true", "-missed +messages", REPAIR),
+    ("mail", "grace=25s --set merge=tombstones", "+resurrected-values -bytes?", DEATH),
     ("mail", "latency=1s", "+last-delivery =missed", DELAY),
     ("mail", "protocol=anti-entropy", "-missed +messages", DEMERS),
     ("central", "protocol=rumor", "+spread-time -busiest-node", SERVER),
@@ -68,6 +86,7 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("push-sum", "nodes=20", "+estimate-time +messages", SIZE),
     ("push-sum", "loss=30%", "+estimate-error", MASS),
     ("push-sum", "topology=line", "+estimate-time", DIAMETER),
+    ("push-sum", "interval=2s", "+estimate-time -messages", ROUNDS),
     ("push-sum", "latency=1s", "+estimate-time =messages", DELAY),
     ("heartbeat", "latency=1s", "+detection-time", DELAY),
     ("heartbeat", "loss=50% --at '3s inject 1'", "+spread-time +false-alarms", SILENCE),
@@ -78,6 +97,8 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("heartbeat", "timeout=2s", "-detection-time +believed-dead", TIMEOUT),
     ("heartbeat", "interval=5s", "-bytes +believed-dead", SILENCE),
     ("heartbeats", "nodes=10", "+messages", SIZE),
+    ("heartbeats", "nodes=40", "=messages-per-node +bytes-per-node", ENTRIES),
+    ("heartbeats", "interval=10s", "-bytes +believed-dead", RATE),
     ("heartbeats", "loss=90%", "+believed-dead", SILENCE),
     ("heartbeats", "timeout=15s", "-detection-time +believed-dead", TIMEOUT),
     ("heartbeats", "detector=normal", "-detection-time +false-alarms", TIMEOUT),

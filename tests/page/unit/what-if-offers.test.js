@@ -4,9 +4,11 @@ import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
 import { anyField } from '../../../www/tools/workbench/what-if/controls.js';
 import { experimentRequests } from '../../../www/tools/workbench/what-if/experiment-requests.js';
+import { sideEffectsText } from '../../../www/tools/workbench/what-if/offers.js';
+import { prepareOwnRun } from '../../../www/tools/workbench/what-if/own-run.js';
 import { sweepOf } from '../../../www/tools/workbench/what-if/sweep.js';
 import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';
-import { appOf, ask, client, glue, measured, opened, prepare } from '../what-if/ask.js';
+import { appOf, ask, client, glue, measured, opened, prepare, protocolOf, requests } from '../what-if/ask.js';
 import { answerHandover, worker } from '../what-if/lab.js';
 
 const textsOf = ({ commands }) => commands.map((command) => readAct(command).text);
@@ -30,9 +32,56 @@ test('a setting without a cost in the model says what the model leaves out', asy
 });
 
 test('an experiment that changes the size says so', async () => {
-  const { change, experiment } = await ask(opened('redis'), 'replicas', '3');
+  const { change, experiment, measurement } = await ask(opened('redis'), 'replicas', '3');
   assert.equal(experiment, 'With 12 nodes, crash 4 nodes, one after another');
-  assert.deepEqual([change.before.nodes, change.after.nodes].map(Number), [12, 12]);
+  assert.deepEqual([change.before.nodes, change.after.nodes].map(Number), [12, 24]);
+  const sentence = sideEffectsText(appOf(change.after), measurement.question).replace(/\s/g, ' ');
+  assert.equal(sentence, 'The new value also means 24 nodes instead of 12.');
+});
+
+test('more replicas add nodes only where the size may grow', () => {
+  const nodesOf = (canGrow) => requests.prepareChange(opened('redis'), 'replicas', '2', canGrow).after.nodes;
+  assert.deepEqual([nodesOf(true), nodesOf(false)], ['9', '6']);
+});
+
+test('anti-entropy repairs a node that was down during a rumor, for constant traffic', async () => {
+  const { experiment, caption, rows } = await ask(opened('rumor', { nodes: '200' }), 'anti-entropy', 'true');
+  assert.equal(experiment, 'Crash a node, inject an update, then restart the node');
+  assert.equal(caption, 'With x, fewer nodes are missed, but the cluster sends more messages per second.');
+  assert.equal(rows.missed, '0.5% → 0% gain');
+});
+
+test('a higher send limit does not look free', async () => {
+  const { caption, rows } = await ask(opened('rumor', { nodes: '12' }), 'k', '30');
+  assert.match(caption, /^With x, more messages are sent in total/);
+  assert.equal(rows['total-messages'], '96 → 360 cost');
+});
+
+test('a longer grace period keeps a value deleted, and says what the model leaves out', async () => {
+  const { experiment, caption } = await ask(opened('rumor', { merge: 'tombstones', grace: '25s' }), 'grace', '60s');
+  assert.equal(experiment, 'With anti-entropy on, crash a node, delete a value that it has, and restart it 30 s later');
+  assert.match(caption, /^With x, fewer deleted values come back\. The model leaves out .* disk/);
+  assert.match((await ask(opened('rumor'), 'grace', '25s')).problem, /set merge to tombstones/);
+});
+
+test('a protocol with fewer but larger messages has a row for each', async () => {
+  const { rows } = await ask(opened('swim'), 'protocol', 'cassandra');
+  assert.match(`${rows.messages}, ${rows.bytes}`, / gain, .* cost$/);
+  assert.equal((await ask(opened('rumor'), 'mode', 'push-pull')).rows.bytes, undefined);
+});
+
+test('the user’s run gives its clock only to a protocol that has one, and not to a change of the clock', async () => {
+  const setup = { ...opened('rumor', { nodes: '12' }), commands: ['1s inject 1'] };
+  const own = { subject: { own: setup }, protocol: protocolOf('rumor') };
+  for (const [name, initial, value, clock] of [
+    ['protocol', 'rumor', 'serf', undefined],
+    ['protocol', 'rumor', 'anti-entropy', 'rounds'],
+    ['clock', 'rounds', 'poisson', 'poisson'],
+    ['nodes', '12', '4', 'rounds'],
+  ]) {
+    const { after } = await prepareOwnRun(client, own, { name, initial, value });
+    assert.deepEqual([after.knobs.clock, glue.check(after)], [clock, []], value);
+  }
 });
 
 test('a lone update is pizza with every seed, where a protocol’s updates are words', async () => {

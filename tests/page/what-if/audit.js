@@ -84,7 +84,7 @@ export const contradictions = (answers) =>
 export function unexplained(answers) {
   // The load per node and the total are there to show that they can stay constant, and an extra harm is shown only
   // if it moves.
-  const isConstant = ({ id }) => ['messages-per-node', 'total-messages'].includes(id);
+  const isConstant = ({ id }) => ['messages-per-node', 'bytes-per-node', 'total-messages'].includes(id);
   const declared = answers.filter(({ asked }) => !isConstant(asked) && !asked.is_extra);
   const groups = Map.groupBy(declared, ({ control, asked }) => `${control}: ${asked.id}`);
   const isInert = (/** @type {Answer[]} */ group) =>

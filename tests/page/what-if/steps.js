@@ -33,7 +33,7 @@ export const protocolsOf = (glue) => glue.catalog().protocols.flatMap(({ name })
 export function stepsOf(glue, protocol) {
   const catalog = glue.catalog();
   const setup = glue.parse_scenario(described(new URLSearchParams({ protocol }), catalog));
-  return controlsOf(catalog, setup).flatMap((field) => {
+  return listedFields(glue, catalog, setup).flatMap((field) => {
     const steps = stepsOfField(glue, setup, field, `${protocol} ${field.name}`);
     const [{ before, after }] = steps;
     const { measures } = glue.question(before, after, field.name);
@@ -42,6 +42,20 @@ export function stepsOf(glue, protocol) {
     const lossy = glue.with_setting(setup, 'loss', HEAVY_LOSS);
     return [...steps, ...stepsOfField(glue, lossy, field, `${protocol} at ${HEAVY_LOSS} loss, ${field.name}`)];
   });
+}
+
+/**
+ * Returns the fields of a run's main settings, and of those for which it has a trade-off.
+ * @param {Glue} glue
+ * @param {ReturnType<Glue['catalog']>} catalog
+ * @param {Setup} setup
+ */
+function listedFields(glue, catalog, setup) {
+  const run = new glue.Workshop(setup);
+  const protocol = run.protocol();
+  run.free();
+  const declared = protocol.knobs.map(({ name }) => name).filter((name) => protocol.trade_offs.includes(name));
+  return controlsOf(catalog, setup, { ...protocol, main_settings: [...protocol.main_settings, ...declared] });
 }
 
 /**

@@ -16,6 +16,16 @@ export const isAbsent = ({ before, after }) =>
   after.some(({ value }) => value === 0) &&
   [...before, ...after].every(({ kind, value }) => value === 0 || kind === 'none');
 
+/**
+ * Whether a measure counts bytes beside the messages, and is not known to tell anything that they do not.
+ * @param {Finding} finding
+ * @param {Finding[]} findings
+ */
+export function repeatsMessages({ asked, comparison }, findings) {
+  if (asked.unit !== 'bytes-per-second') return false;
+  return comparison ? comparison.follows_from === 'messages' : findings.some((one) => one.asked.id === 'messages');
+}
+
 /** @param {Measured} result */
 export const isEndless = ({ kind }) => kind === 'never' || kind === 'not-within';
 
@@ -47,6 +57,8 @@ function isFiller(finding, findings) {
   // A setting's first measure is its purpose.
   if (!TRAFFIC.includes(asked.id) || finding === findings[0] || comparison.verdict === 'more') return false;
   const others = findings.filter((one) => one !== finding);
-  if (comparison.verdict === 'less') return others.filter(hasChanged).length >= 2;
+  // Fewer messages and more bytes are two sides of one change.
+  const changed = others.filter((one) => hasChanged(one) && !(asked.id === 'messages' && one.asked.id === 'bytes'));
+  if (comparison.verdict === 'less') return changed.length >= 2;
   return others.some((one) => one.comparison.verdict !== 'unknown' && !isAbsent(one));
 }

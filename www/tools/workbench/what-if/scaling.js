@@ -8,7 +8,8 @@ import { decisiveValues, figure, isUnclear, restsOn } from './wording.js';
 const LOADS = ['busiest-node', 'messages-per-node'];
 
 /**
- * Returns the measures that show how a system scales: its time, if it has one, and its load. Empty for other settings.
+ * Returns the measures that show how a system scales: its time, if it has one, its messages, and its bytes if they
+ * grow differently. Empty for other settings.
  * @template {Finding} One
  * @param {string} name The setting.
  * @param {One[]} findings
@@ -16,8 +17,9 @@ const LOADS = ['busiest-node', 'messages-per-node'];
 export function scalingMeasures(name, findings) {
   const time = findings.find(({ asked }) => !asked.is_harm && ['seconds', 'rounds'].includes(asked.unit));
   const load = findings.find(({ asked }) => LOADS.includes(asked.id));
+  const bytes = findings.find(({ asked }) => asked.id === 'bytes-per-node');
   if (name !== 'nodes' || !load) return [];
-  return time ? [time, load] : [load];
+  return [time, load, bytes].filter((one) => one !== undefined);
 }
 
 /**
@@ -58,9 +60,13 @@ function factorText(finding) {
  */
 export function scalingText({ value, initial }, measures) {
   const say = words.whatIf.scaling;
+  // “Load” stands for both messages and bytes.
+  const sayMessages = measures.some(({ asked }) => asked.id === 'bytes-per-node') ? say.messages : say.load;
   const clauses = measures.map((one) => {
+    const { id } = one.asked;
     const factor = factorText(one);
-    return LOADS.includes(one.asked.id) ? say.load(factor, one.asked.id === 'busiest-node') : say.time(factor);
+    if (id === 'bytes-per-node') return say.bytes(factor);
+    return LOADS.includes(id) ? sayMessages(factor, id === 'busiest-node') : say.time(factor);
   });
   return say.sentence(figure(Number(value) / Number(initial)), clauses);
 }
