@@ -93,9 +93,10 @@ test('in a lesson, a reload returns to both sides of This run, and Back to the s
 });
 
 test('with What if open, the remote’s Forward never moves the paused lesson', async ({ page }) => {
-  await page.goto('index.html?present#lesson=swim&step=5');
+  await page.goto('index.html#lesson=swim&step=5');
   await expect(page.locator('.lesson')).toBeVisible();
-  await page.keyboard.press('F5');
+  // The first press begins Present, and the second opens What if.
+  for (const _ of ['Present', 'What if']) await page.keyboard.press('F5');
   await expect(page.locator('#what-if-loss')).toHaveValue(/^0/);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.versus.right')).toHaveText('packet loss 10%');
