@@ -1,4 +1,5 @@
 /** Reads the shape and the links of a run's network, for its frames. */
+import { withoutNames } from './node-names.js';
 
 /**
  * @typedef {object} Network
@@ -14,10 +15,10 @@ const MAX_LINKED_NODES = 300;
 const MAX_EDGES = 1500;
 
 /**
- * Returns a topology's name without its numbers.
+ * Returns a topology's name without its numbers and its nodes' names.
  * @param {string} [topology]
  */
-export const shapeOf = (topology = '') => /^\D*/.exec(topology)?.[0].trim() || 'mesh';
+export const shapeOf = (topology = '') => /^\D*/.exec(withoutNames(topology))?.[0].trim() || 'mesh';
 
 /**
  * Returns each pair of neighbors once, and the links that have no reverse.
