@@ -1,4 +1,5 @@
 /** The actions that switch the page's language. */
+import { removeParameter } from '../session/address.js';
 import { chooseLanguage } from '../ui/language.js';
 import { AVAILABLE_LANGUAGES, words } from '../words/words.js';
 
@@ -14,7 +15,10 @@ export const SPEAK = Object.fromEntries(
       place: 'more',
       on: () => words.name === name,
       async act(app) {
-        if (await chooseLanguage(tag)) app.restyle();
+        if (!(await chooseLanguage(tag))) return;
+        // After a reload, the address would override the choice.
+        removeParameter('lang');
+        app.restyle();
       },
     },
   ]),
