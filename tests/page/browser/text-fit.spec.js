@@ -1,7 +1,7 @@
 // Captions, titles and buttons keep to their room when another part takes some of it.
 import { words } from '../../../www/words/words.js';
 import { speedUpClock } from './clock.js';
-import { expect, openRun, test } from './fixtures.js';
+import { expect, linkTo, openRun, test } from './fixtures.js';
 
 const overflowing = (page, selector) =>
   page
@@ -55,4 +55,21 @@ test.describe('on a phone', () => {
     await expect(page.locator('#what-if-panel')).toBeVisible();
     await expect.poll(() => overflowing(page, '#sentence')).toEqual([]);
   });
+});
+
+test('the largest text leaves the title its name, the buttons one line, and the story whole lines', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(
+    linkTo('gossip 8\nprotocol swim\nnodes 6\nseed 1\nat 0s kill 2\nat 0.2s partition 1-3 | 4-6', '?lang=de&text=2.5'),
+  );
+  const line = page.locator('.story > ol > li').last();
+  await expect(line).toContainText('getrennt');
+  await expect(line).toBeInViewport({ ratio: 0.99 });
+  expect(await page.locator('#title b').evaluate((name) => name.scrollWidth - name.clientWidth)).toBe(0);
+  const tops = await page
+    .locator('#deck .button')
+    .evaluateAll((all) => all.map((one) => one.offsetTop).filter(Boolean));
+  expect(new Set(tops).size).toBe(1);
 });
