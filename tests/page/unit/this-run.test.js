@@ -67,6 +67,12 @@ test('the caption names what a setting changes besides itself', async () => {
   assert.equal(caption, 'Node timeout 15s · ping interval 7.5s versus node timeout 3s · ping interval 1.5s.');
 });
 
+test('more Redis replicas keep the masters, so the same kills end in a failover', async () => {
+  const screen = await endingOf(...historyOf('L7'));
+  assert.equal(screen.caption, '6 nodes · replicas 1 versus 9 nodes · replicas 2.');
+  assert.match(resultsOf(screen)[0], /^0 of 3 → [\d.]+ s after the kill/);
+});
+
 test('a command that overrides the setting on both sides leaves them their names', async () => {
   await openThisRun(parse(RUMOR), 'anti-entropy', 'true');
   await press('antiEntropy');
@@ -138,6 +144,16 @@ test('the chart is the same, however far the trace has got', () => {
   const [short, long] = [0, 400e6].map((us) => traceBoth(glue, setups, us));
   assert.ok(long.samples.members.length > short.samples.members.length);
   for (const now of [1e6, 10e6, short.until]) assert.deepEqual(chartOf(long, now), chartOf(short, now));
+});
+
+test('every setting in the list has both answers', async () => {
+  await openThisRun(parse('rumor; nodes 12; set stop sends; set k 8; at 1s inject 1 pizza'), 'fanout', '3');
+  const listed = [...document.querySelectorAll('#what-if .chooser select > option')].map(({ value }) => value);
+  for (const change of ['anti-entropy true', 'interval 500ms', 'k 30']) {
+    const [name, value] = change.split(' ');
+    await press('trySetting', name, value);
+    assert.ok(listed.includes(name) && app.gate.can('sideBySide'), name);
+  }
 });
 
 test('a setting without a trade-off shows This run, and no switch', async () => {
