@@ -1,5 +1,6 @@
 /** Keys lead to the same actions as buttons do; the table says which. */
 import { isKeyEnabled } from '../ui/shortcuts.js';
+import { watchTyping } from '../ui/typing.js';
 import { isZoomed } from '../ui/zoom.js';
 
 /** @import { App } from '../app.js' */
@@ -33,6 +34,7 @@ const REPEATING_KEYS = ['ArrowLeft', 'ArrowRight'];
 
 /** @param {App} app */
 export function listen(app) {
+  watchTyping();
   /** The shortcut that is down. Its repeats must not scroll the page, or type into a field that it opened. */
   let heldKey = '';
   /** @param {KeyboardEvent} event */

@@ -28,7 +28,10 @@ export const keySign = (key) => SIGNS[key] ?? (key.length === 1 ? key.toUpperCas
  */
 export const steadyLabel = (label, labels) => html`<span data-labels=${labels.join('\n')}>${label}</span>`;
 
-/** After a click the focus stays where it was, so that the space key goes on meaning pause. @param {MouseEvent} event */
+/**
+ * Keeps a clicked button from taking the focus, so that Space goes on meaning pause. `typing.js` leaves a field.
+ * @param {MouseEvent} event
+ */
 export function keepFocus(event) {
   if (/** @type {HTMLElement} */ (event.target).closest('button')) event.preventDefault();
 }

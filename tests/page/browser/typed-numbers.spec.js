@@ -62,3 +62,20 @@ test('My cluster reads a grouped size, and states its limit', async ({ page }) =
   await expect(size).toHaveValue('1001');
   await expect(size).toHaveAttribute('aria-invalid', 'false');
 });
+
+test('a click counts as Enter, and Space then pauses', async ({ page }) => {
+  await openRun(page, 'nodes 4');
+  await page.keyboard.press('s');
+  await page.locator('#set-nodes').fill('20');
+  await press(page, english.actions.newRun[0]);
+  await expect(status(page)).toContainText('of 20');
+  await page.locator('#set-loss').fill('100%');
+  await page.getByRole('button', { name: /^Node 2,/ }).click();
+  await expect(page.locator('#title')).toContainText('100%');
+  await expect(page.getByRole('button', { name: 'Undo: kill node 2' })).toBeVisible();
+  const play = page.locator('#deck [data-action=play]');
+  await expect(play).toContainText('Pause');
+  await page.keyboard.press('Space');
+  await expect(play).toHaveAccessibleName('Play');
+  await expect(page.locator('#set-loss')).toHaveValue('100%');
+});

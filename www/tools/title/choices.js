@@ -2,7 +2,10 @@
 import { changeSetup } from '../../session/setup.js';
 
 /** @import { Catalog, Setup } from '../../engine/types.js' */
-/** @typedef {{ protocol: string } | { nodes: string } | { topology: string } | { reset: true }} Choice */
+/**
+ * Any choice can come with a size, which was typed before its button was pressed.
+ * @typedef {{ nodes: string } | ({ protocol: string } | { topology: string } | { reset: true }) & { nodes?: string }} Choice
+ */
 
 /**
  * Returns the setups that would satisfy a choice, the closest to the current one first.
@@ -18,8 +21,9 @@ import { changeSetup } from '../../session/setup.js';
 export function candidatesFor(setup, choice, catalog, isLocked) {
   const name = 'protocol' in choice ? choice.protocol : setup.protocol;
   const protocol = catalog.protocols.find((one) => one.name === name);
+  const size = choice.nodes === undefined ? undefined : { nodes: choice.nodes };
   const after = (/** @type {Setup['knobs']} */ choices) =>
-    changeSetup({ ...setup, commands: [], branches: [] }, choices, protocol?.knobs ?? [], isLocked);
+    changeSetup({ ...setup, commands: [], branches: [] }, { ...choices, ...size }, protocol?.knobs ?? [], isLocked);
   // Naming the protocol drops all changes that the link does not lock.
   if ('reset' in choice) return [after({ protocol: name })];
   if ('topology' in choice) {
@@ -28,7 +32,7 @@ export function candidatesFor(setup, choice, catalog, isLocked) {
     return [...topologies].map((topology) => after({ topology }));
   }
   const topology = isLocked('topology') ? setup.topology : 'mesh';
-  if ('nodes' in choice) return [choice, { ...choice, topology }, { ...choice, topology, protocol: name }].map(after);
+  if (!('protocol' in choice)) return [after({}), after({ topology }), after({ topology, protocol: name })];
   const needed = protocol?.default_nodes ?? 1;
   const sizes = isLocked('nodes') ? [setup.nodes] : [Math.max(Number(setup.nodes), needed), needed];
   const plain = sizes.map((nodes) => ({ protocol: name, nodes: String(nodes), topology }));

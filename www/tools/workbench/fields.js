@@ -2,12 +2,16 @@
 import { shapeOf } from '../../engine/network.js';
 import { isLocked } from '../../session/allowed.js';
 import { NUMERIC_KINDS, readSetting } from '../../ui/typed-value.js';
+import { delayClickFor } from '../../ui/typing.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { localized, readable, stepped } from './values.js';
 
 /** @import { Field } from './settings.js' */
-/** @typedef {(name: string, value: string, problem?: string) => unknown} Change `problem`: why it is unreadable. */
+/**
+ * `problem` says why the value is unreadable. If this returns a promise, the click that entered the value waits for it.
+ * @typedef {(name: string, value: string, problem?: string) => unknown} Change
+ */
 
 /** @param {Event} event */
 const inputOf = ({ target }) => /** @type {HTMLInputElement} */ (target);
@@ -37,7 +41,7 @@ function textInput(field, change) {
     // A bare number takes the unit of the last value that was not refused.
     if (!problem) input.dataset.accepted = value;
     const typed = readSetting(input.value, kind, input.dataset.accepted);
-    change(name, typed.value, typed.problem);
+    delayClickFor(change(name, typed.value, typed.problem));
   };
   // A refused value stays as its error quotes it.
   const text = problem || !NUMERIC_KINDS.includes(kind) ? readable(value, kind) : localized(readable(value, kind));
@@ -100,7 +104,8 @@ function segments(field, change) {
  */
 export function fieldOf(field, change) {
   if (field.isSegmented && field.choices.length > 0) return segments(field, change);
+  const waiting = field.isWaiting ? html`<p class="hint">${words.settings.waits}</p>` : nothing;
   return html`<div class="field">
     <label for="${idOf(field)}">${field.label}</label>${control(field, change)}
-    <span class="error" id="${idOf(field)}-problem">${field.problem}</span>${field.button ?? nothing}</div>`;
+    <span class="error" id="${idOf(field)}-problem">${field.problem}</span>${field.button ?? waiting}</div>`;
 }

@@ -74,8 +74,9 @@ export class Log {
     };
     return html`<div class="sieve">
       <select aria-label=${say.show} @change=${(/** @type {Event} */ { target }) => set({ kinds: /** @type {HTMLSelectElement} */ (target).value })}>
-        ${Object.keys(FILTERS).map((name) => html`<option value=${name}>${say.filters[name]}</option>`)}</select>
-      <input type="search" aria-label=${say.find} placeholder=${say.example} autocomplete="off" @input=${(/** @type {Event} */ { target }) => set({ words: /** @type {HTMLInputElement} */ (target).value })}></div>
+        ${Object.keys(FILTERS).map((name) => html`<option value=${name} .selected=${name === this.#filter.kinds}>${say.filters[name]}</option>`)}</select>
+      <input type="search" aria-label=${say.find} placeholder=${say.example} autocomplete="off" .value=${this.#filter.words}
+        @input=${(/** @type {Event} */ { target }) => set({ words: /** @type {HTMLInputElement} */ (target).value })}></div>
       ${this.#list()}`;
   }
 
