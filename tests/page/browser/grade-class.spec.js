@@ -93,3 +93,24 @@ test('a failure of the page is nobody’s 0, and cannot be saved', async ({ page
   await expect(page.locator('#classroom dd').first()).toContainText('The worker is gone.');
   await expect(page.getByRole('button', { name: text.saveGrades })).toBeDisabled();
 });
+
+test('scores for other links or another seed cannot be saved, and a mistyped seed keeps them', async ({ page }) => {
+  const line = `Ann ${await linkTo('=Ann.py')}`;
+  const save = page.getByRole('button', { name: text.saveGrades });
+  const [links, seed] = [text.links, text.seed].map((name) => page.getByRole('textbox', { name }));
+  await grade(page, [line]);
+  await expect(save).toBeEnabled();
+  await links.fill(`${line}\nBo sent nothing`);
+  await expect(save).toBeDisabled();
+  await expect(page.locator('#classroom .dialog-footer')).toContainText(text.outdatedScores);
+  await links.fill(line);
+  await expect(save).toBeEnabled();
+  await seed.fill('abc');
+  await press(page, text.check);
+  await expect(page.locator('#classroom').getByRole('alert')).toContainText('whole number');
+  await expect(scores(page)).toHaveText([text.total(5, 5)]);
+  await expect(save).toBeDisabled();
+  await seed.fill('99');
+  await press(page, text.check);
+  await expect(save).toBeEnabled();
+});

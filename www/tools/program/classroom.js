@@ -44,6 +44,12 @@ export class Classroom {
   #interrupted = false;
   /** Why the scores are gone, or a file was not read. */
   #notice = '';
+  /** The form's texts. */
+  #typed = { links: '', seed: '' };
+  /** The texts that the scores are for. */
+  #graded = this.#typed;
+  /** Why Grade refused the seed, until the seed is edited. */
+  #seedProblem = '';
 
   /**
    * @param {import('../../app.js').App} app
@@ -72,6 +78,31 @@ export class Classroom {
     if (isSame) return;
     if (this.#results.length > 0) this.#reset(words.program.challengeChanged);
     else if (this.#dialog.isOpen) this.#paint();
+  }
+
+  get #isOutdated() {
+    const { links, seed } = this.#graded;
+    return this.#results.length > 0 && (links !== this.#typed.links || seed !== this.#typed.seed);
+  }
+
+  /** @param {HTMLFormElement} form */
+  #read(form) {
+    const textOf = (/** @type {string} */ name) => /** @type {HTMLInputElement} */ (form.elements.namedItem(name)).value;
+    const seed = textOf('seed').trim();
+    if (seed !== this.#typed.seed) this.#seedProblem = '';
+    this.#typed = { links: textOf('links'), seed };
+  }
+
+  /**
+   * Grades the form's links. A seed that is refused leaves the earlier scores on screen.
+   * @param {Challenge} challenge
+   */
+  #grade(challenge) {
+    const seed = this.#typed.seed ? readInteger(this.#typed.seed, 0, MAX_SEED) : undefined;
+    this.#seedProblem = seed?.problem ?? '';
+    if (this.#seedProblem) return this.#paint();
+    this.#graded = this.#typed;
+    this.#check(challenge, this.#typed.links, seed?.value);
   }
 
   /** @param {string} notice */
@@ -160,6 +191,7 @@ export class Classroom {
 
   #summary() {
     const text = words.program;
+    if (this.#isOutdated) return text.outdatedScores;
     const count = (/** @type {Result['state']} */ wanted) => this.#results.filter(({ state }) => state === wanted).length;
     const unread = count('unread');
     const sentences = [text.graded(count('graded'), this.#results.length), unread > 0 && text.unread(unread), this.#headerLine > 0 && text.header(this.#headerLine)];
@@ -182,30 +214,35 @@ export class Classroom {
         <p class=${state === 'unread' ? 'error' : ''}>${translated(problem)}</p></dd></div>`;
     };
     const done = this.#results.filter(isDone).length;
-    const notice = this.#interrupted ? words.program.interrupted(done, this.#results.length) : this.#notice;
+    const interruption = this.#interrupted && words.program.interrupted(done, this.#results.length);
+    const notice = this.#seedProblem || interruption || this.#notice;
+    const edit = (/** @type {Event} */ { target }) => {
+      const wasOutdated = this.#isOutdated;
+      this.#read(/** @type {HTMLFormElement} */ (/** @type {HTMLInputElement} */ (target).form));
+      if (this.#isOutdated && !wasOutdated) this.#dialog.announce(words.program.outdatedScores);
+      this.#paint();
+    };
     const submit = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
-      const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-      const typed = String(form.get('seed')).trim();
-      const seed = typed ? readInteger(typed, 0, MAX_SEED) : undefined;
-      if (seed?.problem) this.#reset(seed.problem);
-      else this.#check(challenge, String(form.get('links')), seed?.value);
+      this.#read(/** @type {HTMLFormElement} */ (event.target));
+      this.#grade(challenge);
     };
     const pick = () => /** @type {HTMLElement} */ (this.#dialog.element.querySelector('[type=file]')).click();
     const body = html`<form @submit=${submit}>
-        <div class="field"><label for="classroom-links">${links}</label><textarea id="classroom-links" name="links" rows="4" required></textarea></div>
+        <div class="field"><label for="classroom-links">${links}</label><textarea id="classroom-links" name="links" rows="4" required @input=${edit}></textarea></div>
         <div class="group fields">
           <div class="field"><label for="classroom-challenge">${words.program.challenge}</label>
             ${challengeMenu(this.#challenges.all, challenge, this.#choose, 'classroom-challenge')}</div>
           <div class="field"><label for="classroom-seed">${words.program.seed}</label>
-            <input id="classroom-seed" name="seed" type="text" inputmode="numeric" autocomplete="off"></div></div>
+            <input id="classroom-seed" name="seed" type="text" inputmode="numeric" autocomplete="off"
+              aria-invalid=${this.#seedProblem !== ''} @input=${edit}></div></div>
         <div class="group"><button class="button primary">${check}</button>
           <button type="button" class="button" @click=${pick}>${words.program.openExport}</button>
           <input type="file" accept=".csv,.tsv,.txt,text/*" hidden @change=${(/** @type {Event} */ event) => this.#openFile(event)}></div></form>
       ${notice ? html`<p role="alert" class="error">${notice}</p>` : nothing}
       <dl class="definitions">${this.#results.map(row)}</dl>`;
-    const footer = html`<p class="hint">${this.#summary()}</p>
-      <button type="button" class="button" ?disabled=${done < this.#results.length} @click=${() => this.#save(challenge)}>${words.program.saveGrades}</button>`;
+    const footer = html`<p class=${this.#isOutdated ? 'error' : 'hint'}>${this.#summary()}</p>
+      <button type="button" class="button" ?disabled=${done < this.#results.length || this.#isOutdated} @click=${() => this.#save(challenge)}>${words.program.saveGrades}</button>`;
     this.#dialog.render({ title: classroom, body, footer: this.#results.length > 0 ? footer : nothing });
   }
 }

@@ -52,6 +52,8 @@ export const program = {
     `${lines} ${lines === 1 ? 'Zeile ließ' : 'Zeilen ließen'} sich nicht prüfen: 0 Punkte.`,
   header: (/** @type {number} */ line) => `Zeile ${line} ist die Kopfzeile.`,
   challengeChanged: 'Die Aufgabe hat sich geändert. „Prüfen“ liefert die neuen Punkte.',
+  outdatedScores:
+    'Diese Punkte sind veraltet, weil sich die Links oder der Seed geändert haben. Wähle noch einmal „Prüfen“.',
   openExport: 'CSV-Datei öffnen',
   saveGrades: 'Punkte speichern (CSV)',
   sharesProgram: 'Das Programm im Editor, das sich seit dem gezeigten Lauf geändert hat. Der Link startet seine Tests.',

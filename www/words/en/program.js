@@ -52,6 +52,7 @@ export const program = {
     lines === 1 ? '1 line could not be graded, and scores 0.' : `${lines} lines could not be graded, and score 0.`,
   header: (/** @type {number} */ line) => `Line ${line} is the header.`,
   challengeChanged: 'The challenge has changed. Choose Grade for the new scores.',
+  outdatedScores: 'These scores are outdated, because the links or the seed have changed. Choose Grade again.',
   openExport: 'Open a CSV file',
   saveGrades: 'Save the grades (CSV)',
   sharesProgram: 'The program in the editor, which has changed since the run on screen. The link runs its tests.',

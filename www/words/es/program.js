@@ -52,6 +52,8 @@ export const program = {
     `${lines} ${lines === 1 ? 'línea no se pudo' : 'líneas no se pudieron'} evaluar: 0 puntos.`,
   header: (/** @type {number} */ line) => `La línea ${line} es la cabecera.`,
   challengeChanged: 'El reto ha cambiado. Pulsa Revisar para ver los nuevos puntos.',
+  outdatedScores:
+    'Estos puntos están desactualizados, porque los enlaces o la semilla han cambiado. Pulsa Revisar otra vez.',
   openExport: 'Abrir un archivo CSV',
   saveGrades: 'Guardar las notas (CSV)',
   sharesProgram:
