@@ -53,8 +53,10 @@ test('@disk-only a sweep gives the numbers of gossip-lab, and the run on screen 
   await expect(lab(page).getByRole('table', { name: 'Convergence time (seconds)' }).getByRole('row')).toHaveCount(5);
   await expect(lab(page).getByText(say.theory.none)).toBeVisible();
 
-  // What is saved belongs to the result, whatever the form says by now.
+  // A result cannot be saved while the form says something else.
   await field(page, say.values).fill('7');
+  await expect(button(page, say.saveTable)).toBeDisabled();
+  await field(page, say.values).fill('1, 2');
   await expect(lab(page).getByRole('code')).toContainText('--runs 6 --set fanout=1,2 ');
   const csv = await download(page, say.saveTable);
   expect(rows(await readFile(await csv.path(), 'utf8'))).toEqual(rows(await readFile(golden, 'utf8')));
@@ -364,13 +366,16 @@ for (const [width, height] of [
   });
 }
 
-test('a later command within the measured time replaces the headline, also in the saved chart', async ({ page }) => {
+test('a later command within the measured time adds a warning to the answer, also in the saved chart', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 800, height: 600 });
   // The commands are still to come, and count all the same.
   await open(page, 'nodes 4\nat 100s kill 3\nat 101s inject 1 sushi\nat 130s restart 3\nat 135s anti-entropy on');
   await button(page, say.ready.run).click();
   const warning = /“restart 3” at 130.s falls within the measured time in 80 of 80 runs/;
-  await expect(headline(page)).toHaveText(warning);
+  await expect(lab(page).locator('.lab-warning')).toHaveText(warning);
+  await expect(headline(page)).toContainText('eaching every node takes');
   await expect(lab(page).getByRole('img')).toBeInViewport({ ratio: 0.99 });
   expect(await savedChartText(page)).toMatch(warning);
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
 import { OPENING } from '../../../www/session/opening.js';
-import { experimentOf } from '../../../www/tools/lab/wording.js';
+import { experimentOf, warningOf } from '../../../www/tools/lab/wording.js';
 import { answer, EXPERIMENTS, glue, plan, pool, questionsFor, runAfter, signal, worker } from '../what-if/lab.js';
 
 const EXERCISE = ['1s inject 1 pizza', '12s kill 3', '13s inject 1 sushi', '30s restart 3', '35s anti-entropy on'];
@@ -126,18 +126,19 @@ test('“My commands” includes the stage’s size, and says when it adds an ac
   }
 });
 
-test('a time that includes the wait for a later command gets a warning, and other answers do not', async () => {
+test('a time that includes the wait for a later command gets a warning beside it, and other answers do not', async () => {
   const answerTo = async (commands, changes = {}) =>
     answer({ ...(await questionsFor({ ...OPENING, commands })).run, nodes: '4, 10', runs: '5', ...changes });
   const waited = await answerTo(EXERCISE);
   // Node 3 is down when sushi is written at 13 s, and cannot get it before anti-entropy starts at 35 s.
   assert.ok(waited.medians[0] >= 22, `${waited.medians}`);
-  assert.match(waited.headline, /^“restart 3” at 30 s falls within the measured time in 10 of 10 runs/);
-  assert.match((await answerTo(EXERCISE, { measure: 'messages' })).headline, /^The cluster sends/);
+  assert.match(waited.headline, /^Reaching every node takes/);
+  assert.match(warningOf(waited.reading), /^“restart 3” at 30\ss falls within the measured time in 10 of 10 runs/);
+  assert.equal(warningOf((await answerTo(EXERCISE, { measure: 'messages' })).reading), '');
   // What if's experiments choose their own times.
-  assert.doesNotMatch((await answerTo(EXERCISE, { isExperiment: true })).headline, /falls within/);
+  assert.equal(warningOf((await answerTo(EXERCISE, { isExperiment: true })).reading), '');
   const afterward = await answerTo(['1s inject 1', '60s set loss 30%'], { measure: 'spread-time' });
-  assert.match(afterward.headline, /^Reaching every node takes/);
+  assert.equal(warningOf(afterward.reading), '');
 });
 
 test('a measure that is kept for other commands is described for those', async () => {

@@ -52,7 +52,12 @@ export class Panel {
   #alone = false;
   /** Why the typed size was refused. */
   #sizeProblem = '';
+  /** The size that was refused, as typed. */
+  #refusedSize = '';
+  /** Set while a change waits to be read. */
   #timer = 0;
+  /** Resolves when the engine has read the latest change. */
+  #reading = Promise.resolve();
   /** @type {{ products: { name: string, label: string }[], places: string[] }} */
   #choices = { products: [], places: [] };
 
@@ -134,13 +139,29 @@ export class Panel {
     if ('text' in more || 'product' in more) [this.#restored, this.#isOutdated, this.#comparisonError] = [null, false, ''];
     Object.assign(this.#asked, more);
     this.#copied = this.#alone = false;
-    this.#sizeProblem = '';
+    if ('nodes' in more) this.#sizeProblem = '';
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#answer(), delay);
     this.#draw();
   }
 
-  async #answer() {
+  #answer() {
+    clearTimeout(this.#timer);
+    this.#timer = 0;
+    this.#reading = this.#read();
+  }
+
+  /**
+   * Acts on the answer to what the form says now, even if that was typed a moment ago.
+   * @param {() => unknown} act
+   */
+  async #withAnswer(act) {
+    if (this.#timer) this.#answer();
+    await this.#reading;
+    if (this.#dialog.isOpen) act();
+  }
+
+  async #read() {
     const asked = { ...this.#asked };
     this.#asking?.stop();
     try {
@@ -150,7 +171,7 @@ export class Panel {
       this.#asking = step && new Asking(this.#app, asked, step, () => this.#draw());
       this.#save();
       this.#draw();
-      await this.#asking?.run();
+      this.#asking?.run().catch((error) => this.#refuse(error));
     } catch (error) {
       this.#refuse(error);
     }
@@ -254,6 +275,12 @@ export class Panel {
       ${Object.keys(own).length > 0 ? html`<h3>${say.own(this.#product)}</h3><ul class="lines own">${Object.entries(own).map(([knob, value]) => html`<li><code>${knob}: ${value}</code></li>`)}</ul>` : nothing}`;
   }
 
+  /** The text of the field for a size that has no button. */
+  get #otherSize() {
+    if (this.#sizeProblem) return this.#refusedSize;
+    return SIZES.includes(this.#asked.nodes) ? '' : String(this.#asked.nodes);
+  }
+
   /** What no file holds. */
   #rest() {
     const { nodes, place, pause } = this.#asked;
@@ -262,17 +289,20 @@ export class Panel {
       html`<div class="choice" role="group" aria-label=${title}><span>${title}</span><div>${options.map(({ label, is, ask }) =>
         html`<button type="button" aria-pressed=${String(is)} @pointerdown=${holdOn} @click=${() => this.#ask(ask)}>${label}</button>`)}${more}</div></div>`;
     const other = (/** @type {Event} */ { target }) => {
-      const { value: text } = /** @type {HTMLInputElement} */ (target);
-      if (!text.trim()) return;
-      const { value: wanted, problem } = readInteger(text, 1, MAX_NODES);
+      const input = /** @type {HTMLInputElement} */ (target);
+      // An emptied field returns to the size in force.
+      const { value: wanted, problem } = readInteger(input.value.trim() || String(this.#asked.nodes), 1, MAX_NODES);
       if (!problem) this.#ask({ nodes: Math.max(MIN_NODES, wanted) });
       this.#alone = !problem && wanted < MIN_NODES;
       this.#sizeProblem = problem;
+      this.#refusedSize = input.value;
+      // Lit skips a value that it has set before, whatever has been typed since.
+      input.value = this.#otherSize;
       this.#draw();
     };
     return html`<div class="rest">
       ${choice(say.many, SIZES.map((size) => ({ label: count(size), is: nodes === size, ask: { nodes: size } })),
-        html`<input type="text" autocomplete="off" aria-invalid=${this.#sizeProblem !== ''} aria-label=${say.other} placeholder=${say.other} .value=${SIZES.includes(nodes) ? '' : String(nodes)} @change=${other}>`)}
+        html`<input type="text" autocomplete="off" aria-invalid=${this.#sizeProblem !== ''} aria-label=${say.other} placeholder=${say.other} .value=${this.#otherSize} @change=${other}>`)}
       ${this.#sizeProblem ? html`<p class="error" role="alert">${this.#sizeProblem}</p>` : nothing}
       ${this.#alone ? html`<p class="remark" role="status">${say.alone}</p>` : nothing}
       ${choice(say.where, this.#choices.places.map((name) => ({ label: /** @type {Record<string, string>} */ (say.places)[name], is: place === name, ask: { place: name } })))}
@@ -294,13 +324,17 @@ export class Panel {
     if (this.#problem) return refusalView(this.#problem, products);
     if (!asking) return html`<p class="first">${say.nothing}</p><p class="then">${say.promise}</p>`;
     const provenance = this.#provenance(asking);
+    const isRefused = this.#sizeProblem !== '';
     const notFinal = provenance.isLink && asking.asked.origin?.tool ? say.linkNotFinal : '';
     const notices = [this.#isOutdated ? say.corrected : '', notFinal, this.#comparisonError && say.noComparison(translated(this.#comparisonError))];
     return html`${basisView(asking.step, provenance, notices, products)}${assumptionsView(provenance.dependencies)}
       ${resultView(asking, this.#kept)}${dependenciesView(provenance.dependencies, provenance.isLink)}
       <details class="command"><summary>${say.command}</summary><code>${commandOf(asking)}</code></details>
-      <div class="group"><button type="button" class="button primary" @click=${() => this.#watch()}>${say.watch}</button>
-        <button type="button" class="button" @click=${() => this.#copy()}>${this.#copied ? say.copied : say.copy}</button>
-        <button type="button" class="button" aria-pressed=${String(this.#kept !== null)} @click=${() => this.#keep()}>${say.keep}</button></div>`;
+      <div class="group"><button type="button" class="button primary" ?disabled=${isRefused} @pointerdown=${holdOn}
+          @click=${() => this.#withAnswer(() => this.#watch())}>${say.watch}</button>
+        <button type="button" class="button" ?disabled=${isRefused} @pointerdown=${holdOn}
+          @click=${() => this.#withAnswer(() => this.#copy())}>${this.#copied ? say.copied : say.copy}</button>
+        <button type="button" class="button" aria-pressed=${String(this.#kept !== null)} ?disabled=${isRefused && !this.#kept}
+          @pointerdown=${holdOn} @click=${() => this.#withAnswer(() => this.#keep())}>${say.keep}</button></div>`;
   }
 }

@@ -1,4 +1,5 @@
 /** How much a sweep on the page may ask for. */
+import { isSameValue } from '../../engine/amount.js';
 import { parseDuration } from '../../engine/duration.js';
 import { words } from '../../words/words.js';
 import { valuesIn } from './values.js';
@@ -23,6 +24,10 @@ export function excesses({ setup, knob, values, nodes, runs, horizon }) {
   const [least, most] = SEEDS;
   if (!/^\d+$/.test(runs.trim()) || Number(runs) < least || Number(runs) > most) {
     return problem('runs', words.lab.refused.runs(least, most, runs));
+  }
+  for (const [field, list] of Object.entries({ values: knob ? valuesIn(values) : [], nodes: sizes })) {
+    const repeated = list.find((value, index) => list.slice(0, index).some((other) => isSameValue(value, other)));
+    if (repeated) return problem(field, words.lab.refused.repeated(repeated));
   }
   if (horizon && !(parseDuration(horizon) > 0)) return problem('horizon', words.lab.refused.horizon(horizon));
   if (Number(setup.seed) + Number(runs) - 1 > LAST_SEED) return problem('runs', words.lab.refused.seeds(Number(setup.seed)));

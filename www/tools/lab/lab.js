@@ -3,6 +3,7 @@ import { Refusal } from '../../engine/client.js';
 import { isLocked } from '../../session/allowed.js';
 import { el } from '../../ui/dom.js';
 import { translated, words } from '../../words/words.js';
+import { loadDraft, saveDraft } from './draft.js';
 import { Form } from './form.js';
 import { Output } from './output.js';
 import { topologyKnob } from './question.js';
@@ -31,6 +32,11 @@ export class Lab {
    */
   #earlier = [];
   /**
+   * The form's inputs when each result was asked for.
+   * @type {WeakMap<Result, string>}
+   */
+  #inputs = new WeakMap();
+  /**
    * The ready question that the form was filled with, if any.
    * @type {Ready | null}
    */
@@ -55,6 +61,7 @@ export class Lab {
       submit: () => this.#submit(),
       chooseMeasure: (id) => this.#chooseMeasure(id),
       chooseAxis: () => this.#show(),
+      edit: () => this.#followForm(),
     });
     this.#output = new Output(app.client, { cancel: () => this.cancel(), announce: (text) => dialog.announce(text) });
     this.#body = el('div', { className: 'lab' }, this.#list, this.#output.element, this.#form.element);
@@ -77,7 +84,8 @@ export class Lab {
     this.#dialog.open();
     if (!handed && this.#result && isSame(stage, previous)) return;
     this.#stage = stage;
-    if (handed || !isSame(systemOf(stage), previous && systemOf(previous))) this.#clear();
+    const draft = previous ? null : loadDraft(systemOf(stage));
+    if (handed || !previous || systemOf(stage) !== systemOf(previous)) this.#clear();
     this.#listing.abort();
     this.#listing = new AbortController();
     const { signal } = this.#listing;
@@ -88,8 +96,10 @@ export class Lab {
       this.#list.replaceChildren(...ready.map((one) => this.#questionButton(one)));
       this.#form.element.hidden = false;
       const own = handed ? questionAbout(handed.run, stage.protocol, handed.plan) : inherited;
+      const last = this.#ready?.id ?? draft?.ready;
       if (own) this.#chooseOwn(own);
-      else if (!this.#form.isEdited) this.#follow(ready.find(({ id }) => id === this.#ready?.id) ?? ready[0]);
+      else if (draft?.own && !isLocked(draft.own.question.knob)) this.#restore(draft.own);
+      else if (!this.#form.isEdited) this.#follow(ready.find(({ id }) => id === last) ?? ready[0]);
     } catch (error) {
       if (!signal.aborted) this.#fail(error);
     }
@@ -100,7 +110,7 @@ export class Lab {
    * @param {Stage} stage
    */
   ownQuestionFor(stage) {
-    const isKept = this.#form.isEdited && this.#stage !== null && isSame(systemOf(stage), systemOf(this.#stage));
+    const isKept = this.#form.isEdited && this.#stage !== null && systemOf(stage) === systemOf(this.#stage);
     return isKept ? (this.#form.read() ?? this.#result?.question) : undefined;
   }
 
@@ -111,6 +121,18 @@ export class Lab {
   #chooseOwn(question) {
     this.#choose(question);
     this.#form.isEdited = true;
+  }
+
+  /**
+   * Asks the question from before a reload again, beside the form as it was left.
+   * @param {NonNullable<import('./draft.js').Draft['own']>} own
+   */
+  #restore({ question, inputs, form }) {
+    // Numbers that were typed in another language could be misread.
+    if (form.locale !== words.locale) return this.#chooseOwn(question);
+    this.#fill(form.filled);
+    this.#form.retype(form.texts);
+    this.#ask(question, inputs);
   }
 
   #clear() {
@@ -173,21 +195,28 @@ export class Lab {
    */
   #choose(question, ready = null) {
     this.#ready = ready;
-    this.#form.fill(question, this.#knobs, this.#stage?.protocol.zeros ?? []);
+    this.#fill(question);
     this.#ask(question);
+  }
+
+  /** @param {Question} question */
+  #fill(question) {
+    this.#form.fill(question, this.#knobs, this.#stage?.protocol.zeros ?? []);
   }
 
   #submit() {
     const question = this.#form.read();
     if (question) this.#ask(question);
+    else this.#followForm();
   }
 
   /**
-   * Draws a measure that has been taken of these runs, and runs the sweep again for any other.
+   * Draws a measure that has been taken of the runs that the form describes, and runs the sweep again for any other.
    * @param {string} id
    */
   #chooseMeasure(id) {
-    const result = this.#result && [this.#result, ...this.#earlier].find((one) => one.has(id));
+    const all = this.#result ? [this.#result, ...this.#earlier] : [];
+    const result = all.find((one) => one.has(id) && this.#inputs.get(one) === this.#form.inputs);
     if (!result) return this.#submit();
     // A sweep for another measure may be planned or running.
     if (result.state !== 'running') this.#beginAsking();
@@ -203,8 +232,11 @@ export class Lab {
     this.#result = result;
   }
 
-  /** @param {Question} question */
-  async #ask(question) {
+  /**
+   * @param {Question} question
+   * @param {string} inputs What the form said when the question was read from it.
+   */
+  async #ask(question, inputs = this.#form.inputs) {
     const { pool, catalog } = this.#app;
     const { protocol } = /** @type {Stage} */ (this.#stage);
     const signal = this.#beginAsking();
@@ -217,6 +249,7 @@ export class Lab {
         signal,
       );
       signal.throwIfAborted();
+      this.#inputs.set(result, inputs);
       // The dialog may have been closed while the engine planned.
       if (this.#dialog.isOpen) await this.#run(result, signal);
       else if (this.#form.isEdited && this.#result) this.#draw(this.#result);
@@ -275,6 +308,18 @@ export class Lab {
     const knob = this.#knobs.find(({ name }) => name === result.question.knob);
     const axis = this.#output.show(result, reading, { knob, log: this.#form.wantsLog });
     this.#form.showAxis(axis);
+    this.#followForm();
+  }
+
+  /** Marks the result if the form no longer describes it, and stores both for a reload. */
+  #followForm() {
+    const result = this.#result;
+    const form = this.#form.state;
+    if (!result || !form || !this.#stage) return;
+    const inputs = this.#inputs.get(result) ?? '';
+    this.#output.markOutdated(inputs !== this.#form.inputs || result.shown !== this.#form.measure);
+    const own = { question: { ...result.question, measure: result.shown }, inputs, form };
+    saveDraft({ system: systemOf(this.#stage), ready: this.#ready?.id, ...(this.#form.isEdited && { own }) });
   }
 
   /** @param {unknown} error */
@@ -288,4 +333,4 @@ export class Lab {
 /** @type {(a: unknown, b: unknown) => boolean} */
 const isSame = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 /** @param {Stage} stage */
-const systemOf = ({ run }) => [run.protocol, run.program ?? ''];
+const systemOf = ({ run }) => JSON.stringify([run.protocol, run.program ?? '']);

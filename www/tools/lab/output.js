@@ -7,7 +7,17 @@ import { commandLine, FILE } from './command.js';
 import { Plot } from './plot.js';
 import { pictureOf } from './results.js';
 import { tableOf } from './table.js';
-import { axisTitle, experimentOf, headlineOf, isShare, lossesOf, methodOf, sentenceOf, theoryOf } from './wording.js';
+import {
+  axisTitle,
+  experimentOf,
+  headlineOf,
+  isShare,
+  lossesOf,
+  methodOf,
+  sentenceOf,
+  theoryOf,
+  warningOf,
+} from './wording.js';
 
 /** @import { Result } from './result.js' */
 
@@ -17,7 +27,10 @@ export class Output {
   element = el('section', { className: 'lab-output' });
   /** The only live region, so that a screen reader hears the start and the answer, but not every count. */
   #headline = el('p', { className: 'lab-answer', role: 'status' });
+  #warning = el('p', { className: 'lab-warning' });
   #experiment = el('p', { className: 'hint' });
+  /** Lies over the chart, so that it moves no field while the user types. */
+  #outdated = el('p', { className: 'lab-outdated' });
   #plot = new Plot();
   #method = el('p', { className: 'hint' });
   #bar = el('progress', { max: 1, value: 0, 'aria-label': words.lab.done });
@@ -50,16 +63,31 @@ export class Output {
     );
     this.#details = el('details', {}, el('summary', {}, text.details), this.#table, this.#notes, this.#shell);
     const actions = el('div', { className: 'lab-actions' }, this.#progress, this.#buttons, this.#details);
-    this.element.append(this.#headline, this.#experiment, this.#plot.element, this.#method, actions);
+    this.#plot.element.append(this.#outdated);
+    this.element.append(this.#headline, this.#warning, this.#experiment, this.#plot.element, this.#method, actions);
   }
 
   /** @param {string} headline Stands in place of a result. */
   clear(headline = '') {
     this.#result = null;
     say(this.#headline, headline);
-    for (const part of [this.#experiment, this.#method]) say(part, '');
+    for (const part of [this.#warning, this.#experiment, this.#method]) say(part, '');
     for (const part of [this.#progress, this.#buttons, this.#details]) part.hidden = true;
     this.#plot.clear();
+    this.markOutdated(false);
+  }
+
+  /**
+   * Says whether the form has changed since the result was asked for. Such a result cannot be saved or copied.
+   * @param {boolean} isOutdated
+   */
+  markOutdated(isOutdated) {
+    if (isOutdated === this.element.classList.contains('outdated')) return;
+    const note = isOutdated ? words.lab.outdated : '';
+    this.element.classList.toggle('outdated', isOutdated);
+    say(this.#outdated, note);
+    this.#announce(note);
+    for (const one of this.#buttons.querySelectorAll('button')) one.disabled = isOutdated;
   }
 
   /**
@@ -76,6 +104,7 @@ export class Output {
     const zero = knob && result.zeroIn(knob.name);
     const picture = { ...pictureOf(points, { knob, zero, log, y }), isShare: isShare(reading), theory };
     say(this.#headline, headlineOf(result, reading));
+    say(this.#warning, warningOf(reading));
     say(this.#experiment, experimentOf(result));
     say(this.#method, methodOf(result, reading));
     this.#plot.show(picture, sentenceOf(picture));
@@ -109,7 +138,8 @@ export class Output {
 
   async #savePicture() {
     const name = this.#fileName;
-    const [title, above, below] = [this.#headline, this.#experiment, this.#method].map((one) => one.textContent ?? '');
+    const [title, below] = [this.#headline, this.#method].map((one) => one.textContent ?? '');
+    const above = `${this.#warning.textContent} ${this.#experiment.textContent}`.trim();
     const image = await this.#plot.asPng({ title, above, below });
     if (image) save(`${name}.png`, image);
   }

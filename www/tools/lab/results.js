@@ -1,7 +1,7 @@
 /** What came of a sweep, as lines to draw, rows to read and a table to keep. */
 import { specialZero, zeroText } from '../../captions/zeros.js';
 import { usesRounds } from '../../session/setup.js';
-import { decimal, words as say } from '../../words/words.js';
+import { decimal, percent, words as say } from '../../words/words.js';
 import { localized, readable } from '../workbench/values.js';
 import { placeOf } from './question.js';
 
@@ -93,6 +93,13 @@ export function figure(value) {
   const digits = Math.min(9, Math.max(1, 3 - Math.floor(Math.log10(Math.abs(value)))));
   return decimal(value, digits);
 }
+
+/**
+ * Returns a number in the unit of the chart, which shows a share as a percentage.
+ * @param {number | null | undefined} value
+ * @param {boolean} isShare
+ */
+export const plotted = (value, isShare) => (isShare && Number.isFinite(value) ? percent(Number(value), 1, 3) : figure(value));
 
 const STATISTICS = Object.freeze(/** @type {const} */ (['mean', 'sd', 'p5', 'p50', 'p95', 'min', 'max']));
 

@@ -2,13 +2,16 @@
 import { el } from '../../ui/dom.js';
 import { count, words } from '../../words/words.js';
 import { localized } from '../workbench/values.js';
-import { chosen, figure, shownValue } from './results.js';
+import { chosen, plotted, shownValue } from './results.js';
+import { isShare } from './wording.js';
 
 /**
  * @param {import('./types.js').Reading} reading
  * @param {{ knob: import('../../engine/types.js').Knob | undefined, title: string }} about
  */
-export function tableOf({ result, points }, { knob, title }) {
+export function tableOf(reading, { knob, title }) {
+  const { result, points } = reading;
+  const figure = (/** @type {number | null | undefined} */ value) => plotted(value, isShare(reading));
   const zero = knob && result.zeroIn(knob.name);
   const leading = points.some(({ expected }) => expected !== null && expected.leading !== null);
   const say = words.lab;

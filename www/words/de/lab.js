@@ -125,6 +125,7 @@ export const lab = {
     many: (points, all) => `An ${points} von ${all} Punkten wurden manche Läufe nicht fertig oder hatten keinen Wert.`,
   },
   copy: 'Befehl kopieren',
+  outdated: 'Dieses Ergebnis ist veraltet. „Los“ rechnet mit deinen Änderungen.',
   byHand: 'Markiere den Befehl und kopiere ihn',
   details: 'Tabelle und Theorie',
   saveTable: 'Tabelle sichern (CSV)',
@@ -159,6 +160,7 @@ export const lab = {
   run: 'Los',
   each: (/** @type {string} */ allowed) => `Erlaubt: ${allowed}.`,
   refused: {
+    repeated: (/** @type {string} */ value) => `„${value}“ steht zweimal in der Liste.`,
     /** @type {(given: string) => string} */
     ambiguous: (given) =>
       `„${given}“ ist mehrdeutig. Setze nach jedem Komma zwischen Werten ein Leerzeichen, und schreibe Zahlen wie 1500 oder 0.5.`,

@@ -55,6 +55,7 @@ export const lab = {
   run: 'Run the sweep',
   cancel: 'Cancel the sweep',
   refused: {
+    repeated: (/** @type {string} */ value) => `“${value}” is in the list twice.`,
     /** @type {(given: string) => string} */
     ambiguous: (given) =>
       `“${given}” is ambiguous. Put a space after each comma between values, and write numbers as in 1500 or 0.5.`,
@@ -175,6 +176,7 @@ export const lab = {
   savePicture: 'Save the chart (PNG)',
   saveTable: 'Save the table (CSV)',
   copy: 'Copy the command',
+  outdated: 'This result is outdated. Run the sweep to use your changes.',
   byHand: 'Select the command and copy it',
   details: 'Table and theory',
   points: 'All points',

@@ -129,6 +129,7 @@ export const lab = {
     many: (points, all) => `En ${points} de ${all} puntos, algunas pruebas no terminaron o no dieron ningún valor.`,
   },
   copy: 'Copiar la orden',
+  outdated: 'Este resultado está desactualizado. Pulsa Empezar para usar tus cambios.',
   byHand: 'Selecciona la orden y cópiala',
   details: 'Tabla y teoría',
   saveTable: 'Guardar la tabla (CSV)',
@@ -163,6 +164,7 @@ export const lab = {
   run: 'Empezar',
   each: (/** @type {string} */ allowed) => `Valores: ${allowed}.`,
   refused: {
+    repeated: (/** @type {string} */ value) => `«${value}» aparece dos veces en la lista.`,
     /** @type {(given: string) => string} */
     ambiguous: (given) =>
       `«${given}» es ambiguo. Pon un espacio tras cada coma entre valores y escribe los números como 1500 o 0.5.`,
