@@ -70,7 +70,7 @@ function checkPeriod(sides, kind, period) {
     if (text.includes(' of ')) {
       const { yes, total } = side.countAt(kind, until);
       assert.deepEqual(text.split(' of ').map(numberOf), [yes, total], `${kind}, side ${i}`);
-    } else if (text !== '…') {
+    } else if (!['…', '–'].includes(text)) {
       const event = /^after (.+?)(?: \(#\d+\))?$/.exec(since)?.[1];
       const isNamed = ({ acts }) => acts.some((act) => act.at === origin && ORIGINS[event].test(act.text));
       assert.ok((event === 'the start' && origin === 0) || sides.every(isNamed), `no command is “${since}”`);
@@ -89,7 +89,9 @@ function checkStage(side, texts) {
   const counts = questions.flatMap((one) => [one, ...one.sides]).map(({ yes, total }) => `${yes} of ${total}`);
   // A node's face can read “sees 5 of 6”, and a rolling restart has a count of its own.
   const shown = texts.filter((text, i) => /^[\d,]+ of [\d,]+$/.test(text) && texts[i - 1] !== 'sees');
-  if (side.engine.questions().rolling) return;
+  const { rolling, lookup } = side.engine.questions();
+  if (rolling || lookup) return;
+  if (questions[0]?.total > 0 && questions[0].reason !== 'no-update') assert.ok(shown.length > 0, 'there is no count');
   for (const text of shown) assert.ok(counts.includes(text.replaceAll(',', '')), `the stage says ${text}`);
 }
 
@@ -99,7 +101,7 @@ function truthsOf({ frame, lines, load }) {
   return {
     messages: frame.sent / frame.nodes,
     bytes: frame.bytes / frame.nodes,
-    hub: load.hub?.requests_per_second ?? undefined,
+    hub: load.hub?.requests_per_second ?? 0,
     failed: results.filter((one) => one.verdict === 'failed' || one.is_refusal || one.is_dead_end).length,
     stale: results.filter(({ verdict }) => verdict === 'stale').length,
     lost: events('value-lost'),
@@ -120,7 +122,7 @@ function checkTotals(sides, totals) {
     for (const [i, text] of (totals[id] ?? []).entries()) {
       const [, digits, decimals = '', prefix] = /([\d,]+(?:\.(\d+))?) ?([kMG]?)/.exec(text) ?? [];
       const unit = { k: 1e3, M: 1e6, G: 1e9 }[prefix] ?? 1;
-      if (text === '–') assert.equal(pair[i], undefined);
+      if (text === '–') assert.equal(pair[i], 0);
       else assert.ok(Math.abs(numberOf(digits) * unit - pair[i]) <= (0.501 * unit) / 10 ** decimals.length, id);
     }
   }
@@ -129,9 +131,12 @@ function checkTotals(sides, totals) {
 /** Checks that the curves end at the engine's counts, and that no count was about to change. */
 function checkEnding(sides, rows) {
   for (const [i, side] of sides.entries()) {
-    for (const { kind, shares } of rows) {
+    for (const { kind, shares, periods } of rows) {
       const counts = sides.map((one) => one.countAt(kind, one.now));
-      if (counts.every(Boolean)) assert.ok(Math.abs(shares[i] - counts[i].yes / counts[i].total) < 1e-9, kind);
+      if (!counts.every(Boolean)) continue;
+      assert.ok(Math.abs(shares[i] - counts[i].yes / counts[i].total) < 1e-9, kind);
+      const latest = periods.find(({ until }) => until === side.now);
+      assert.notEqual(latest?.values[i], '…', `${kind} has no label at the end`);
     }
     const [latest] = side.questionsAt(side.now);
     const hasWaited = side.now >= side.acts.at(-1).at + MAX_WAIT_US;

@@ -57,6 +57,8 @@ function finalShare(path) {
 
 /** Returns the column's contents, and the texts on both stages. */
 export async function readScreen() {
+  // A stage has no count while its nodes glide to new places.
+  await frame(2000);
   for (const texts of Object.values(written)) texts.length = 0;
   app.restyle();
   await frame(0);

@@ -30,8 +30,8 @@ for (const [title, name, value, scenario] of HISTORIES) {
 const SYSTEMS = [
   ['rumor; nodes 12; set stop sends; set k 6; set clock rounds', ['fanout 3', 'k 20', 'nodes 40', 'interval 2s']],
   ['anti-entropy; nodes 8', ['mode push', 'loss 30%', 'topology ring']],
-  ['heartbeats; nodes 6', ['timeout 3s', 'loss 30%']],
-  ['swim; nodes 8', ['indirect false', 'loss 30%', 'profile local']],
+  ['heartbeats; nodes 6', ['timeout 3s', 'loss 30%', 'protocol swim']],
+  ['swim; nodes 8', ['indirect false', 'loss 30%', 'profile local', 'protocol redis', 'protocol consul']],
   ['consul; nodes 7', ['servers 5', 'loss 10%']],
   ['redis; nodes 6', ['node-timeout 3s', 'replicas 2']],
   ['dynamo; nodes 6; set retry-interval 1s', ['w 3', 'hinted-handoff false']],

@@ -48,6 +48,41 @@ test('an action that occurs twice is numbered where a time counts from it', asyn
   assert.match(second, /after the update \(#2\)$/);
 });
 
+test('an action keeps its number when earlier panels drop off', async () => {
+  const later = [2, 3, 4, 5].map((number) => `at ${40 * number}s inject ${number} word${number}`);
+  const results = resultsOf(await endingOf([RUMOR, ...later].join('; '), 'fanout', '3'));
+  assert.deepEqual(
+    results.map((text) => /#\d/.exec(text)[0]),
+    ['#3', '#4', '#5'],
+  );
+});
+
+test('sides with no count in common get a row each, timed from the same action', async () => {
+  const screen = await endingOf('swim; seed 1; nodes 6; at 2s kill 1', 'protocol', 'redis');
+  assert.deepEqual(
+    screen.rows.map(({ kind }) => kind),
+    ['dead', 'service'],
+  );
+  assert.match(resultsOf(screen).join('; '), /^[\d.]+ s → – after the kill; – → [\d.]+ s after the kill$/);
+});
+
+test('a side that has had no request gets a dash for failed ones, not a zero', async () => {
+  const { totals } = await endingOf(historyOf('L7')[0], 'protocol', 'swim');
+  assert.deepEqual(totals.failed, ['1', '–']);
+});
+
+test('a latency that the rounds ignore does not slow down a protocol without rounds', async () => {
+  const { totals } = await endingOf(`${RUMOR}; set latency 700ms..900ms`, 'protocol', 'serf');
+  assert.deepEqual([app.beside.run.setup.knobs.latency, totals.suspicions], [undefined, undefined]);
+});
+
+test('a trace that fails says why, and is not requested again', async (t) => {
+  const { mock } = t.mock.method(app.pool, 'ask', () => Promise.reject(new Error('Out of memory.')));
+  await openThisRun(parse(RUMOR), 'fanout', '3');
+  await showResults();
+  assert.deepEqual([document.querySelector('.this-run .empty').textContent, mock.callCount()], ['Out of memory.', 1]);
+});
+
 test('rewinding takes the results back', async () => {
   await endingOf(RUMOR, 'fanout', '3');
   await seekBoth(2e6);
@@ -146,7 +181,7 @@ test('the chart is the same, however far the trace has got', () => {
   for (const now of [1e6, 10e6, short.until]) assert.deepEqual(chartOf(long, now), chartOf(short, now));
 });
 
-test('every setting in the list has both answers', async () => {
+test('Anti-entropy, the interval and the send limit are in the list, with both answers', async () => {
   await openThisRun(parse('rumor; nodes 12; set stop sends; set k 8; at 1s inject 1 pizza'), 'fanout', '3');
   const listed = [...document.querySelectorAll('#what-if .chooser select > option')].map(({ value }) => value);
   for (const change of ['anti-entropy true', 'interval 500ms', 'k 30']) {

@@ -6,7 +6,7 @@ import { percent, words } from '../../words/words.js';
 import { chartOf, labelsOf, shareOf } from './curves.js';
 import { marksOf, originText, placeTexts } from './marks.js';
 import { headingsOf } from './names.js';
-import { costsOf, harmsOf } from './totals.js';
+import { ABSENT, costsOf, harmsOf } from './totals.js';
 
 /** @import { Run } from '../../session/run.js' */
 /** @import { Period, Row } from './curves.js' */
@@ -18,6 +18,7 @@ import { costsOf, harmsOf } from './totals.js';
  * @typedef {object} Axis
  * @property {Panel[]} panels
  * @property {(Mark & { x: number })[]} marks
+ * @property {Mark[]} allMarks Including those before the first panel.
  * @property {number} now How far the curves are drawn.
  * @property {(us: number) => string} timeText
  * @property {string[]} headings
@@ -35,6 +36,9 @@ const SMALL_TEXT = 0.8;
 const SCALE_WIDTH = 2.2;
 /** In a column that is lower than this many ems, the marks' texts get two lines instead of three. */
 const LOW_COLUMN_EMS = 19;
+
+/** @type {(row: Row, side: number) => boolean} */
+const hasSide = (row, side) => (row.side ?? side) === side;
 
 /**
  * @param {Period[]} periods
@@ -99,20 +103,21 @@ const pairOf = ([left, right], headings) =>
 
 /**
  * Returns what a row's curves come to in one panel, as text and as SVG, or null if they do not change there.
- * @param {Sample[]} samples
+ * @param {Row} row
  * @param {Panel} panel
  * @param {Axis} axis
  */
-function resultOf(samples, panel, { marks, now, timeText, headings }) {
-  const result = labelsOf(samples, panel, now);
+function resultOf(row, panel, { allMarks, now, timeText, headings }) {
+  const result = labelsOf(row.samples, panel, now);
   if (!result) return null;
   const { origin, cause, labels } = result;
-  const since = originText(marks, origin, cause);
+  const since = originText(allMarks, origin, cause);
   const dots = [];
   const values = [];
   for (const [side, label] of labels.entries()) {
+    if (!hasSide(row, side)) values.push(ABSENT);
     // A time is shown only with what it counts from.
-    if (label && label.duration !== null && since) {
+    else if (label && label.duration !== null && since) {
       dots.push(svg`<path class="dot ${SIDE_CLASSES[side]}" d="M${xOf(panel, label.at)} 0h0"></path>`);
       values.push(timeText(label.duration));
     } else values.push(label ? words.number.of(label.count.yes, label.count.total) : NO_LABEL);
@@ -129,11 +134,15 @@ function resultOf(samples, panel, { marks, now, timeText, headings }) {
  * @param {Row} row
  * @param {Axis} axis
  */
-function rowOf({ kind, samples }, axis) {
+function rowOf(row, axis) {
+  const { kind, samples } = row;
   const { panels, marks, now } = axis;
-  const results = panels.flatMap((panel) => resultOf(samples, panel, axis) ?? []);
+  const results = panels.flatMap((panel) => resultOf(row, panel, axis) ?? []);
   const curves = panels.map((panel) =>
-    SIDE_CLASSES.map((name, side) => svg`<path class=${name} d=${pathOf(samples, side, panel, now)}></path>`),
+    SIDE_CLASSES.map((name, side) => {
+      const path = hasSide(row, side) ? pathOf(samples, side, panel, now) : '';
+      return svg`<path class=${name} d=${path}></path>`;
+    }),
   );
   // A single result stands beside the heading, and several stand above their panels.
   return html`<div class="row" data-kind=${kind}>
@@ -172,13 +181,14 @@ function curvesOf(runs, trace, { inRounds, ems, headings }) {
   const { rows, periods } = chartOf(trace, now);
   if (rows.length === 0) return html`<p class="empty">${words.compare.nothingCounted}</p>`;
   const panels = panelsOf(periods);
-  const marks = marksOf(runs).flatMap((mark) => {
+  const allMarks = marksOf(runs);
+  const marks = allMarks.flatMap((mark) => {
     const panel = panels.findLast(({ start }) => start <= mark.at);
     return panel && mark.at <= now ? { ...mark, x: xOf(panel, mark.at) } : [];
   });
   const { interval } = runs[0].shown;
   const timeText = (/** @type {number} */ us) => (inRounds ? words.rounds(roundOf(us, interval)) : durationText(us));
-  const axis = { panels, marks, now, timeText, headings };
+  const axis = { panels, marks, allMarks, now, timeText, headings };
   return html`${rows.map((row) => rowOf(row, axis))}${actionsOf(marks, ems, headings)}`;
 }
 
@@ -194,13 +204,14 @@ const totalsOf = (totals, headings) =>
 
 /**
  * @param {Run[]} runs Left and right.
- * @param {Trace | null} trace Null until the first one has arrived.
+ * @param {Pick<import('./tracer.js').Tracer, 'latest' | 'problem'> | null} tracer
  * @param {{ inRounds: boolean, ems: { width: number, height: number } }} options `ems` is the column's size.
  */
-export function chart(runs, trace, options) {
+export function chart(runs, tracer, options) {
+  const trace = tracer?.problem ? null : tracer?.latest;
   const frames = runs.map(({ shown }) => shown);
   const headings = headingsOf(runs);
-  const waiting = html`<p class="empty">${words.compare.tracing}</p>`;
+  const waiting = html`<p class="empty">${tracer?.problem || words.compare.tracing}</p>`;
   return html`<dl class="harms">${totalsOf(harmsOf(frames), headings)}</dl>
     ${trace ? curvesOf(runs, trace, { ...options, headings }) : waiting}
     <dl>${totalsOf(costsOf(frames), headings)}</dl>

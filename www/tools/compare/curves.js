@@ -5,7 +5,7 @@
 
 /** @import { QuestionKind } from '../../engine/types.js' */
 /** @import { Count, Sample, Trace } from './trace.js' */
-/** @typedef {{ kind: QuestionKind, samples: Sample[] }} Row */
+/** @typedef {{ kind: QuestionKind, samples: Sample[], side?: number }} Row `side` is set if it has one side alone. */
 /**
  * A stretch of the time axis, with a scale of its own. The idle time between two periods is left out.
  * @typedef {object} Period
@@ -70,15 +70,32 @@ const within =
     at >= start && at < next;
 
 /**
- * Returns the rows that changed last. A row in which the sides agree is shown only if they agree in all.
+ * Returns the rows that changed last, or each side's own. A row in which the sides agree is shown only if they agree in all.
  * @param {Row[]} rows
  */
 function chooseRows(rows) {
   const differing = rows.filter(({ samples }) => !samples.every(isAlike));
   const changedAt = (/** @type {Row} */ { samples }) => changesIn(samples).at(-1)?.at ?? 0;
   const candidates = differing.length > 0 ? differing : rows;
-  const latest = candidates.toSorted((a, b) => changedAt(a) - changedAt(b)).slice(-MAX_ROWS);
+  const byChange = candidates.toSorted((a, b) => changedAt(a) - changedAt(b));
+  const ownRows = SIDES.flatMap((side) => byChange.findLast((row) => row.side === side) ?? []);
+  const latest = ownRows.length > 0 ? ownRows : byChange.slice(-MAX_ROWS);
   return rows.filter((row) => latest.includes(row));
+}
+
+/**
+ * Returns the rows to choose from. Beside a common count, one that a single side tracks would look like the other's
+ * failure, so such rows are used only if the sides have none in common.
+ * @param {Trace} trace
+ * @param {number} horizon
+ * @returns {Row[]}
+ */
+function candidatesOf({ samples, ownSamples }, horizon) {
+  const rowsIn = (/** @type {Trace['samples']} */ table) =>
+    Object.entries(table).map(([kind, list]) => ({ kind: /** @type {QuestionKind} */ (kind), samples: list }));
+  const common = rowsIn(samples);
+  if (common.some((row) => row.samples[0].at <= horizon)) return common;
+  return ownSamples.flatMap((table, side) => rowsIn(table).map((row) => ({ ...row, side })));
 }
 
 /**
@@ -88,14 +105,15 @@ function chooseRows(rows) {
  * @returns {{ rows: Row[], periods: Period[] }}
  */
 export function chartOf(trace, now) {
-  const all = /** @type {[QuestionKind, Sample[]][]} */ (Object.entries(trace.samples));
-  // Some counts, such as an average's, run from the start.
-  const times = [...new Set([...(all.some(([, [first]]) => first.at === 0) ? [0] : []), ...trace.actions])];
-  const starts = times.filter((at, i) => i === 0 || all.every(([, samples]) => findsLevel(samples, at)));
-  const begun = starts.filter((start) => start <= Math.min(now, trace.until));
   // How far the trace reaches beyond this depends on the machine's speed, so the chart must not use that.
-  const horizon = Math.min(Math.max(now, trace.end), trace.until, (starts[begun.length] ?? Infinity) - 1);
-  const known = all.map(([kind, samples]) => ({ kind, samples: samples.filter(({ at }) => at <= horizon) }));
+  const reach = Math.min(Math.max(now, trace.end), trace.until);
+  const all = candidatesOf(trace, reach);
+  // Some counts, such as an average's, run from the start.
+  const times = [...new Set([...(all.some(({ samples }) => samples[0].at === 0) ? [0] : []), ...trace.actions])];
+  const starts = times.filter((at, i) => i === 0 || all.every(({ samples }) => findsLevel(samples, at)));
+  const begun = starts.filter((start) => start <= Math.min(now, trace.until));
+  const horizon = Math.min(reach, (starts[begun.length] ?? Infinity) - 1);
+  const known = all.map((row) => ({ ...row, samples: row.samples.filter(({ at }) => at <= horizon) }));
   const rows = chooseRows(known.filter(({ samples }) => samples.length > 0));
   const changes = rows.flatMap(({ samples }) => changesIn(samples));
   const periods = begun.map((start, i) => {

@@ -48,7 +48,7 @@ export function marksOf(runs) {
 
 /**
  * Returns what times count from, as in “after the kill”, or '' unless both sides had such an action at that moment.
- * @param {Mark[]} marks Those on the axis.
+ * @param {Mark[]} marks
  * @param {number} origin
  * @param {Sample['cause']} cause
  */

@@ -4,6 +4,9 @@ import { bytes, count, decimal } from '../../words/words.js';
 /** @import { Frame } from '../../engine/types.js' */
 /** @typedef {{ id: keyof typeof COSTS | keyof typeof HARMS, values: string[] }} Total Its values are left and right. */
 
+/** Stands for a number that one side cannot have. */
+export const ABSENT = '–';
+
 /**
  * @param {Frame} frame
  * @param {import('../../engine/generated.js').StoryEvent['type']} type
@@ -11,16 +14,16 @@ import { bytes, count, decimal } from '../../words/words.js';
 const eventsIn = ({ story }, type) => story?.lines.filter(({ event }) => event.type === type).length ?? 0;
 
 /**
- * Counts the clients' requests that ended in this way.
+ * Counts the clients' requests that ended in this way. Returns undefined if there has been no request.
  * @param {Frame} frame
  * @param {'failed' | 'stale'} verdict
  */
 function requestsIn({ story }, verdict) {
   const verdicts = (story?.lines ?? []).flatMap(({ result }) => {
-    if (result?.type === 'reply') return result.is_refusal || result.is_dead_end ? ['failed'] : [];
+    if (result?.type === 'reply') return result.is_refusal || result.is_dead_end ? 'failed' : 'answered';
     return result?.type === 'requests' ? result.clients.map((client) => client.verdict) : [];
   });
-  return verdicts.filter((one) => one === verdict).length;
+  return verdicts.length > 0 ? verdicts.filter((one) => one === verdict).length : undefined;
 }
 
 /** @satisfies {Record<string, (frame: Frame) => string>} */
@@ -36,8 +39,8 @@ const HARMS = {
   stale: (frame) => requestsIn(frame, 'stale'),
   lost: (frame) => eventsIn(frame, 'value-lost'),
   returned: (frame) => eventsIn(frame, 'value-returned'),
-  suspicions: (frame) => frame.false_suspicions,
-  accused: (frame) => frame.falsely_accused,
+  suspicions: (frame) => (frame.believes ? frame.false_suspicions : undefined),
+  accused: (frame) => (frame.believes ? frame.falsely_accused : undefined),
 };
 
 /**
@@ -54,9 +57,10 @@ export function costsOf(frames) {
  * @returns {Total[]}
  */
 export function harmsOf(frames) {
-  const harms = Object.entries(HARMS).map(([id, read]) => ({
-    id: /** @type {Total['id']} */ (id),
-    values: frames.map((frame) => read(frame)).map((value) => (typeof value === 'number' ? count(value) : '–')),
-  }));
-  return harms.filter(({ values: [left, right] }) => left !== right);
+  return Object.entries(HARMS).flatMap(([id, read]) => {
+    const amounts = frames.map((frame) => read(frame));
+    if (Math.round(amounts[0] ?? 0) === Math.round(amounts[1] ?? 0)) return [];
+    const values = amounts.map((amount) => (typeof amount === 'number' ? count(amount) : ABSENT));
+    return { id: /** @type {Total['id']} */ (id), values };
+  });
 }

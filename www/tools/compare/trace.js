@@ -1,4 +1,4 @@
-/** In a worker: plays both runs of This run in step, and records each count that the engine tracks on both sides. */
+/** In a worker: plays both runs of This run in step, and records each count that the engine tracks. */
 import { readAct } from '../../engine/acts.js';
 import { isSettled } from '../../engine/questions.js';
 
@@ -22,6 +22,7 @@ import { isSettled } from '../../engine/questions.js';
  * Times are in microseconds.
  * @typedef {object} Trace
  * @property {Partial<Record<QuestionKind, Sample[]>>} samples Only those that differ from the previous one.
+ * @property {Trace['samples'][]} ownSamples For each side, the same with that side paired with itself.
  * @property {number[]} actions The times of either side's commands, in order.
  * @property {number} end When both runs have their results, or else when the wait for them ends.
  * @property {number} until How far the runs were played.
@@ -115,17 +116,19 @@ export function traceBoth(glue, setups, atLeastUs) {
   try {
     /** @type {Trace['samples']} */
     const samples = {};
+    const ownSamples = [{}, {}];
     let end = Infinity;
     let previousAt = -1;
     for (let now = 0; ; now = nextSampleTime(actions, now)) {
       for (const engine of engines) engine.advance(now, Infinity);
       const questions = engines.map(countedQuestions);
       record(samples, questions, previousAt, now);
+      for (const [side, own] of questions.entries()) record(ownSamples[side], [own, own], previousAt, now);
       if (now >= lastAction && now < end) {
         const hasResults = questions.flat().every(isSettled) && engines.every(isQuiet);
         if (hasResults || now >= lastAction + MAX_WAIT_US) end = now;
       }
-      if (now >= Math.max(end, atLeastUs)) return { samples, actions, end, until: now };
+      if (now >= Math.max(end, atLeastUs)) return { samples, ownSamples, actions, end, until: now };
       previousAt = now;
     }
   } finally {

@@ -1,6 +1,7 @@
 /** Keeps the trace of two runs up to date. The pool computes it, so playback never waits. */
 import { readAct } from '../../engine/acts.js';
 import { ignoreAbort } from '../../engine/pool.js';
+import { translated } from '../../words/words.js';
 
 /** @import { Pool } from '../../engine/pool.js' */
 /** @import { Run } from '../../session/run.js' */
@@ -22,6 +23,8 @@ function firstDifference(one, other) {
 }
 
 export class Tracer {
+  /** Why the latest request has failed; '' if it has not. */
+  problem = '';
   #pool;
   #runs;
   #onTrace;
@@ -39,7 +42,7 @@ export class Tracer {
   /**
    * @param {Pool} pool
    * @param {Run[]} runs Left and right.
-   * @param {() => void} onTrace Called when a trace has arrived.
+   * @param {() => void} onTrace Called when a request has ended.
    */
   constructor(pool, runs, onTrace) {
     this.#pool = pool;
@@ -85,18 +88,24 @@ export class Tracer {
     const commands = this.#runs.map(({ history }) => history.commands);
     const setups = this.#runs.map(({ setup }, side) => ({ ...setup, commands: commands[side], branches: [] }));
     const controller = new AbortController();
-    // A request that fails stays in place, so that it is not repeated with every frame.
-    const done = this.#pool.ask(controller.signal, 'traceBoth', setups, atLeastUs).then((trace) => {
-      if (controller.signal.aborted) return;
-      this.#known = { trace, commands };
-      this.#request = null;
-      this.#onTrace();
-    }, ignoreAbort);
+    const done = this.#pool
+      .ask(controller.signal, 'traceBoth', setups, atLeastUs)
+      .then((trace) => {
+        if (controller.signal.aborted) return;
+        this.#known = { trace, commands };
+        this.#request = null;
+      }, ignoreAbort)
+      .catch(({ message }) => {
+        // The request stays in place, so that it is not repeated with every frame.
+        this.problem = translated(message);
+      })
+      .finally(this.#onTrace);
     this.#request = { commands, controller, done };
   }
 
   /** Cancels the request that is under way. */
   stop() {
+    this.problem = '';
     this.#request?.controller.abort();
     this.#request = null;
   }
