@@ -98,7 +98,7 @@ fn follows_messages(measure: Measure, messages: &Comparison, bytes: &Comparison,
     if measure.unit() != Unit::BytesPerSecond || is_opposed {
         return false;
     }
-    // The cluster's bytes are told as a verdict, and those per node as a ratio, in which less is worth telling.
+    // A row for the cluster's bytes that repeats the messages' verdict needs a larger difference to be shown.
     let is_same_claim = measure == Measure::Bytes && messages.verdict == bytes.verdict;
     let share = if is_same_claim { NOTABLE_RESIZE } else { LARGE_DIFFERENCE };
     let medians = |one: &Comparison| [one.before, one.after].map(|median| median.value.unwrap_or(0.0));

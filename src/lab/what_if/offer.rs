@@ -152,7 +152,7 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         // Further nodes would have no neighbors.
         _ if has_custom_graph && action == Action::Crash => current,
         _ if !adds_fault => current.max(for_crash),
-        // The old value needs three masters. The new one has at least as many.
+        // The size gives the old value three masters. The registry then adds the nodes that more replicas need.
         Schedule::CrashSeries => current.max(MIN_SERIES_NODES).max(3 * (values[0] + 1)),
         Schedule::Requests => current,
         Schedule::RollingRestart => storm.map_or(current, |storm| current.max(storm.nodes)),

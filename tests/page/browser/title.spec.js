@@ -49,9 +49,11 @@ test('a size waits for Inject and shows the doubling, the next size recalls it, 
   await choose(page, '50');
   await expect(opener(page)).toContainText('50 nodes');
   await page.keyboard.press(',');
-  const listedLatency = page.locator('[data-setting=latency]');
-  await expect(listedLatency).toBeDisabled();
-  await expect(listedLatency).toHaveText(`Latency ${words.whatIf.noLatency.placeholder}`);
+  await expect(page.locator('[data-setting=loss]')).toBeVisible();
+  await expect(page.locator('[data-setting=latency]')).toHaveCount(0);
+  const ignoredLatency = await chooseSetting(page, 'latency');
+  await expect(ignoredLatency).toBeDisabled();
+  await expect(ignoredLatency).toHaveAttribute('placeholder', words.whatIf.noLatency.placeholder);
   await enterSetting(page, 'nodes', '4');
   await expect(page.getByText(words.whatIf.usesTimers)).toBeVisible();
   await press(page, words.actions.keepSetting[0]);
