@@ -29,6 +29,16 @@ const CONTROLS = 'a[href], button, input, select, summary, textarea';
 export const closeButton = (close) =>
   html`<button type="button" class="button close" @click=${() => close()}>${words.notice.close}</button>`;
 
+/**
+ * Closes every dialog on the page, including the menus that are dialogs.
+ * @param {string} [keptId] The id of one that stays open.
+ */
+export function closeDialogs(keptId) {
+  for (const dialog of document.querySelectorAll('dialog')) {
+    if (dialog.id !== keptId) dialog.close();
+  }
+}
+
 export class Dialog {
   element;
   #header = el('div', { className: 'dialog-header' });

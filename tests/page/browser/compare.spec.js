@@ -95,11 +95,13 @@ test('another system skips a lookup, and says so', async ({ page }) => {
   await expect(page.locator('#what-if .note')).toContainText(words.whatIf.skipped(['ask 5 1'], 0));
 });
 
-test('in a frame, What if adds no entry to the host’s history', async ({ page, baseURL }) => {
+test('in a frame, What if and the Lab add no entry to the host’s history', async ({ page, baseURL }) => {
   await page.setContent(`<iframe src="${new URL('index.html?protocol=swim', baseURL)}" width="1200" height="680"></iframe>`);
   const frame = page.frameLocator('iframe');
   const entries = await page.evaluate(() => history.length);
   await frame.locator('#deck [data-action=whatIf]').click();
   await expect(frame.locator('#what-if')).toBeVisible();
+  await frame.locator('#deck [data-action=play]').press('q');
+  await expect(frame.locator('#lab')).toBeVisible();
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });

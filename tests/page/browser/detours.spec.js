@@ -1,6 +1,6 @@
 // Back returns to all that was on screen before a detour.
 import words from '../../../www/words/en.js';
-import { expect, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, openRun, press, status, test } from './fixtures.js';
 import { lessonOf } from './lesson.js';
 import { compareSetting, enterSetting } from './what-if.js';
 
@@ -75,6 +75,41 @@ test('a reload returns to both sides of This run, and Back closes it without los
   await expect(node(page, 3)).toHaveText([/down/]);
   await page.goBack();
   await expect(node(page, 3)).not.toHaveText(/down/);
+});
+
+test('after Back and a reload, Redo returns to the later run', async ({ page }) => {
+  await page.goto('index.html?nodes=7');
+  await expect(status(page)).toContainText('of 7 ');
+  await dropFile(page, 'run.gossip', 'gossip 4\nnodes 9\n');
+  await expect(status(page)).toContainText('of 9 ');
+  await page.goBack();
+  await expect(status(page)).toContainText('of 7 ');
+  await page.reload();
+  await expect(status(page)).toContainText('of 7 ');
+  await press(page, words.top.more);
+  await press(page.locator('#more'), words.replay.redo(words.replay.newRun));
+  await expect(status(page)).toContainText('of 9 ');
+});
+
+test('a reload reopens the Lab, Back closes it, and a closed Lab costs no Back', async ({ page }) => {
+  const lab = page.getByRole('dialog', { name: words.lab.title });
+  await page.goto('index.html?nodes=7');
+  await expect(status(page)).toContainText('of 7 ');
+  await dropFile(page, 'run.gossip', 'gossip 4\nnodes 9\n');
+  await expect(status(page)).toContainText('of 9 ');
+  await page.keyboard.press('q');
+  await expect(lab).toBeVisible();
+  await page.reload();
+  await expect(lab).toBeVisible();
+  await page.goBack();
+  await expect(lab).toBeHidden();
+  await expect(status(page)).toContainText('of 9 ');
+  await page.goForward();
+  await press(lab, words.notice.close);
+  // The browser reports that a dialog has closed only with its next frame.
+  await page.waitForFunction(() => !history.state['gossip-workshop.dialog']);
+  await page.evaluate(() => history.back());
+  await expect(status(page)).toContainText('of 7 ');
 });
 
 test('in a lesson, a reload returns to both sides of This run, and Back to the step', async ({ page }) => {

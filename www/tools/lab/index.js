@@ -1,4 +1,5 @@
 /** The lab: the same run many times over, with one thing changed. */
+import { dialogRoute, leaveDialog, pushDialog } from '../../session/address.js';
 import { Dialog } from '../../ui/dialog.js';
 import { failLoad } from '../../ui/on-demand.js';
 import { words } from '../../words/words.js';
@@ -11,11 +12,20 @@ export default (app) => {
   const dialog = new Dialog('lab', {
     size: 'wide',
     isBusy: () => made?.lab.isRunning ?? false,
-    onClose: () => made?.lab.cancel(),
+    onClose() {
+      made?.lab.cancel();
+      // The browser may have moved on to another dialog's entry, or back to this one.
+      if (!dialog.isOpen && dialogRoute()?.name === 'lab') leaveDialog(location.hash);
+    },
   });
-  /** @param {import('./types.js').Handover} [handed] */
-  async function open(handed) {
+  /**
+   * @param {AbortSignal} signal Of the current navigation.
+   * @param {import('./types.js').Handover} [handed]
+   */
+  async function open(signal, handed) {
     const { Lab } = await import('./lab.js').catch(failLoad);
+    if (signal.aborted) return;
+    pushDialog('lab', app.navigation.experiment.isOpen);
     const stage = stageOf(app.run);
     const inherited = made?.said === words ? undefined : made?.lab.ownQuestionFor(stage);
     if (made?.said !== words) made = { said: words, lab: new Lab(app, dialog) };
@@ -23,7 +33,20 @@ export default (app) => {
   }
   return {
     actions: {
-      lab: { keys: ['q'], needs: 'turn', needsOwnRun: true, chooses: 'nodes', place: 'more', act: (_, handed) => open(handed) },
+      lab: {
+        keys: ['q'],
+        needs: 'turn',
+        needsOwnRun: true,
+        chooses: 'nodes',
+        place: 'more',
+        act: ({ navigation }, handed) => open(navigation.signal, handed),
+      },
+    },
+    routes: {
+      async lab(_, signal) {
+        await open(signal);
+        return true;
+      },
     },
   };
 };
