@@ -14,8 +14,9 @@ export function offerCopies() {
   // Scripts and data blocks do not change, and are large, so they are read only for a copy.
   const scripts = [...document.body.querySelectorAll('script, template')];
   const empty = [...document.body.children].filter((one) => !scripts.includes(one)).map((one) => one.outerHTML).join('\n');
-  self.copy = (hash, images = []) => new Blob([
-    `<!doctype html>\n<html lang="en" data-run="${hash}">\n`, document.head.outerHTML,
+  self.copy = (hash, images = [], restrictions = '') => new Blob([
+    `<!doctype html>\n<html lang="en" data-run="${hash}"`,
+    ` data-restrictions="${restrictions.replaceAll('&', '&amp;')}">\n`, document.head.outerHTML,
     `\n<body>\n${empty}\n<script type="application/json" id="lesson-images">`, JSON.stringify(images).replaceAll('<', '\\u003c'),
     '</script>\n', ...scripts.map((script) => script.outerHTML), '\n</body>\n</html>\n',
   ], { type: 'text/html;charset=utf-8' });

@@ -21,12 +21,13 @@ export function named(app, name) {
 
 /**
  * Returns an action's button. `text` replaces the label, for screen readers too. Set `keepsLabel` if the layout can hide
- * that text.
+ * that text. There is no button for what the page's link forbids.
  * @param {App} app
  * @param {ActionName} name
  * @param {{ look?: string, text?: unknown, args?: unknown[], icon?: boolean, keepsLabel?: boolean }} [shape]
  */
 export function button(app, name, { look = '', text, args = [], icon = false, keepsLabel = icon } = {}) {
+  if (!app.gate.isAllowed(name, ...args)) return nothing;
   const { on, keys, icon: sign } = app.gate.actions[name];
   const [label, help] = named(app, name);
   const title = keys && isKeyEnabled(keys[0]) ? `${help} (${keySign(keys[0])})` : help;

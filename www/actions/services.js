@@ -42,8 +42,7 @@ export function clients(app, isPreferred = () => true) {
 
 /** @type {import('./gate.js').Action} */
 export const lookUp = {
-  // Links that list their buttons know it as the protocol's own command.
-  allowedAs: 'own',
+  gives: (app) => servicesOf(app)?.command ?? '',
   place: (app) => (servicesOf(app) ? 'deck' : undefined),
   can: (app) => Boolean(servicesOf(app)) && app.run.shown.up > 0,
   act(app) {

@@ -39,6 +39,18 @@ test('in an embed without actions, New run leaves a way back', async ({ page }) 
   await expect(status(page)).toContainText(words.status.down(1));
 });
 
+test('a saved page keeps the restrictions, and its address lifts none', async ({ page: author, context }, info) => {
+  await openRun(author, 'nodes 7', '?lock=all', 'www/dist/gossip-workshop.html');
+  await press(author, 'Share');
+  await author.getByText(words.share.shape).click();
+  await author.getByRole('checkbox', { name: 'Kill' }).uncheck();
+  const saved = pathToFileURL(await saveAs(author, words.share.savePage, info.outputPath('saved.html')));
+  const page = await context.newPage();
+  await page.goto(`${saved.href}?only=inject,kill`);
+  await expect(page.locator('#deck [data-action=inject]')).toBeEnabled();
+  await expect(page.locator('[data-action=kill], [data-action=lab], #top a.name')).toHaveCount(0);
+});
+
 test('a saved page keeps a new run across a reload, and Share checks the web address', async ({
   page: author,
   context,

@@ -2,7 +2,6 @@
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CLUSTER } from '../../../www/actions/cluster.js';
 import { allowedActions, BOXES, boxesOf } from '../../../www/tools/share/restriction.js';
 import { app, open } from '../app/app.js';
 import { glue } from '../views/render.js';
@@ -13,8 +12,11 @@ async function boxesFor(protocol) {
 }
 
 test('every action that a link can leave out has a box', () => {
-  const restricted = Object.entries(app.gate.actions).filter(([name, { commands = name in CLUSTER }]) => commands);
-  const unboxed = restricted.filter(([name, { allowedAs = name }]) => !BOXES.flat().includes(allowedAs));
+  // These take the command or the setting as an argument.
+  const names = app.gate.names.filter((name) => !['deed', 'set'].includes(name));
+  history.replaceState(history.state, '', `?only=${BOXES.flat()}`);
+  const unboxed = names.filter((name) => !app.gate.isAllowed(name));
+  history.replaceState(history.state, '', location.pathname);
   assert.deepEqual(unboxed, []);
 });
 

@@ -14,10 +14,12 @@ export const lockOf = ({ held, setup, session }) =>
 /**
  * @param {App} app
  * @param {ActionName} name
+ * @param {unknown[]} args Those with which it would be pressed.
  */
-export function offers(app, name) {
+export function offers(app, name, ...args) {
   const { gate } = app;
-  if (!gate.actions[name] || gate.actions[name].isRefused || !gate.isAllowed(name) || !gate.can(name)) return false;
+  if (!gate.actions[name] || gate.actions[name].isRefused) return false;
+  if (!gate.isAllowed(name, ...args) || !gate.can(name)) return false;
   return gate.actions[name].needs === 'picture' || !lockOf(app);
 }
 
@@ -29,7 +31,7 @@ export function offers(app, name) {
  * @param {string} [look]
  * @returns {import('./types.js').Button | false}
  */
-export const offer = (app, label, call, look) => offers(app, call[0]) && { label, look, act: () => app.press(...call) };
+export const offer = (app, label, call, look) => offers(app, ...call) && { label, look, act: () => app.press(...call) };
 
 /**
  * Returns the keys of actions, for a card under which they keep working.

@@ -136,7 +136,9 @@ export class Popover {
       this.#place();
       field.focus();
     };
-    const options = choices?.map((choice) => html`<option ?selected=${choice === value}>${choice}</option>`);
+    const options = choices?.map(
+      (one) => html`<option value=${one.name} ?selected=${one.name === value}>${one.label}</option>`,
+    );
     const field = options
       ? html`<select aria-label=${fieldLabel}>${options}</select>`
       : html`<input value=${value} dir="auto" autocomplete="off" autocapitalize="none" aria-label=${fieldLabel}

@@ -21,7 +21,8 @@ export interface Form {
   fieldLabel: string;
   label: string;
   value: string;
-  choices?: readonly string[];
+  /** `value` and `act` go by a choice's name. */
+  choices?: readonly { name: string; label: string }[];
   /** Whether the field takes only digits. */
   isNumeric?: boolean;
   /** Returns why a value cannot be used, or ''. */

@@ -59,7 +59,7 @@ async function drop(app, name = app.run.tracked) {
 /** @type {import('../../app.js').Part} */
 export default (app) => ({
   actions: {
-    drop: { keys: ['Delete'], commands: true, act: drop },
+    drop: { keys: ['Delete'], gives: 'drop', act: drop },
     /** Pauses, so that the message stays in the diagram from which it was picked, and opens its card there. */
     selectMessage: {
       needs: 'picture',

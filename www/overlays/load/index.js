@@ -23,7 +23,7 @@ export default (app) => {
       ...ROLLING_ACTIONS,
       rollingRestart: {
         needs: 'picture',
-        commands: true,
+        gives: 'rolling',
         can: offersRollingRestart,
         place() {
           if (!offersRollingRestart(app) || app.session.modes.has('embed')) return undefined;

@@ -1,5 +1,6 @@
 /** The actions that begin a rolling restart: in the run on screen, as a storm, or again at the other pace. */
 
+import { whyLocked } from '../../actions/permission.js';
 import { fitting, isUp } from '../../actions/targets.js';
 import { otherPaceOf } from '../../captions/operations.js';
 import { namesOf } from '../../engine/acts.js';
@@ -86,8 +87,7 @@ export const offersRollingRestart = ({ protocol, session }) =>
 function rollingAction(act, can) {
   const offerOf = (/** @type {App} */ app) => /** @type {RollingRestart} */ (app.protocol.rolling_restart);
   return {
-    commands: true,
-    allowedAs: 'rollingRestart',
+    gives: 'rolling',
     can: (app) => offersRollingRestart(app) && can(app, offerOf(app)),
     act: (app, ...args) => act(app, offerOf(app), ...args),
   };
@@ -110,7 +110,7 @@ export const ROLLING_ACTIONS = {
   ),
   startStorm: rollingAction(
     (app, offer) => app.open(stormSetup(app, offer)),
-    (_, { storm }) => !['nodes', ...Object.keys(storm.settings)].some((name) => isLocked(name)),
+    (app, offer) => !whyLocked(app, stormSetup(app, offer), isLocked),
   ),
   otherPace: {
     ...rollingAction(repeatAtOtherPace, (app) => otherPaceOf(app) !== undefined),

@@ -42,7 +42,7 @@ function unblock(app) {
 /** @type {import('../../actions/gate.js').Action} */
 export const blockUdp = {
   place: 'more',
-  commands: true,
+  gives: 'block-udp',
   can: ({ run, session }) => run.shown.nodes > 1 && !session.isIn('real'),
   name: ({ run }) => (isUdpBlocked(run) ? 'unblockUdp' : 'blockUdp'),
   act: (app) => (isUdpBlocked(app.run) ? unblock(app) : block(app)),

@@ -7,12 +7,16 @@
  * @property {readonly string[]} lock  Settings that stay as they are.
  */
 
+/** Returns the query that restricts a page; '' if nothing does. @param {Pick<Shape, 'only' | 'lock'>} shape */
+export const restrictionQuery = ({ only, lock }) =>
+  [only && `only=${only.join()}`, lock.length > 0 && `lock=${lock.join()}`].filter(Boolean).join('&');
+
 /** @param {string} page  Where it stands; what its address asks for otherwise is kept. @param {string} hash @param {Shape} shape */
 export function shaped(page, hash, { show, only, lock }) {
   const [place, asked = ''] = page.split('#')[0].split('?');
   const query = new URLSearchParams(asked);
   for (const name of ['present', 'embed', 'only', 'lock']) query.delete(name);
-  const wishes = [show === 'page' ? '' : show, only && `only=${only.join()}`, lock.length > 0 && `lock=${lock.join()}`];
+  const wishes = [show === 'page' ? '' : show, restrictionQuery({ only, lock })];
   const all = [query.toString(), ...wishes].filter(Boolean).join('&');
   return `${place}${all && `?${all}`}#${hash}`;
 }

@@ -1,7 +1,6 @@
 /** The Actions tab: every action that would do something now and has no button elsewhere. */
 
 import { entry } from '../../actions/buttons.js';
-import { CLUSTER } from '../../actions/cluster.js';
 import { TIME } from '../../actions/time.js';
 import { html } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
@@ -19,10 +18,10 @@ const isListed = ({ place, keys, tool }) => !place && (tool || (keys && !keys.so
 /** @param {import('../../app.js').App} app */
 export function actionList(app) {
   const { gate } = app;
-  const names = gate.names.filter((name) => isListed(gate.actions[name]) && gate.can(name));
+  const names = gate.names.filter((name) => isListed(gate.actions[name]) && gate.isAllowed(name) && gate.can(name));
   const groups = Map.groupBy(names, (name) => {
     if (name in TIME) return 'time';
-    return (gate.actions[name].commands ?? name in CLUSTER) ? 'cluster' : 'view';
+    return gate.actions[name].gives ? 'cluster' : 'view';
   });
   /** @type {Record<string, string>} */
   const labels = words.workbench.actionLabels;

@@ -1,11 +1,11 @@
 /** What can be done to the cluster from within the workbench alone, and the protocol's own commands. */
 import { deedOf } from '../../actions/cluster.js';
+import { otherDeeds, OWN } from '../../actions/permission.js';
 import { servicesOf } from '../../actions/services.js';
 import { available, replicasOf } from '../../actions/targets.js';
 import { nextItemIn } from '../../captions/events.js';
 import { specialZero, zeroText } from '../../captions/zeros.js';
 import { namesOf, numberedNodes } from '../../engine/acts.js';
-import { isLocked } from '../../session/allowed.js';
 import { commandedSettings } from '../../session/setup.js';
 import { isUp } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
@@ -27,9 +27,6 @@ async function effectiveValue({ client, setup, run, protocol }, { name, kind }, 
   return zero ? zeroText(zero, readable) : value;
 }
 
-/** Of the commands that no other button stands for, so many have one outside the workbench. */
-const OWN = Object.freeze(['own', 'own2', 'own3', 'own4']);
-
 /** @param {Pick<Deed, 'name' | 'label'>} deed */
 export const deedName = ({ name, label }) => words.inspector.deeds[name] ?? label;
 
@@ -40,11 +37,10 @@ export const deedName = ({ name, label }) => words.inspector.deeds[name] ?? labe
  * @returns {Record<string, import('../../actions/gate.js').Action>}
  */
 export function ownDeeds(app) {
-  const others = () => app.protocol.deeds.filter(({ name, needs }) => needs === 'running' && !(name in app.gate.actions));
   const hasRoom = () => app.run.shown?.anti_entropy === null && !deedOf(app, 'get');
   return Object.fromEntries([
-    ...['put', 'get'].map((name) => [name, deedAction(app, () => deedOf(app, name), () => true)]),
-    ...OWN.map((own, i) => [own, deedAction(app, () => others()[i], () => i === 0 && hasRoom())]),
+    ...['put', 'get'].map((name) => [name, { ...deedAction(app, () => deedOf(app, name), () => true), gives: name }]),
+    ...OWN.map((own, i) => [own, deedAction(app, () => otherDeeds(app.protocol)[i], () => i === 0 && hasRoom())]),
   ]);
 }
 
@@ -62,7 +58,7 @@ function deedAction(app, find, isMain) {
       if (!find() || deed().name === servicesOf(app)?.command) return undefined;
       return isMain() ? 'deck' : 'more';
     },
-    commands: true,
+    gives: () => find()?.name ?? '',
     can: ({ run }) => run.shown.up > 0 && find() !== undefined,
     name: () => deedName(deed()),
     help: () => deed().help,
@@ -108,27 +104,35 @@ const leaveDeed = (app) => deedOf(app, 'leave') ?? deedOf(app, 'decommission');
 /** @type {Record<string, import('../../actions/gate.js').Action>} */
 export const DEEDS = {
   /** The engine picks whom. */
-  killTenth: { keys: ['d'], commands: true, can: ({ run }) => run.shown.up > 0, act: (app) => app.command('kill 10%', words.did.killedTenth) },
+  killTenth: {
+    keys: ['d'],
+    gives: 'kill 10%',
+    can: ({ run }) => run.shown.up > 0,
+    act: (app) => app.command('kill 10%', words.did.killedTenth),
+  },
   /** Selected, or a random one, they say goodbye and stop. */
   leave: {
     keys: ['b'],
-    commands: true,
+    gives: 'leave',
     can: (app) => app.run.shown.up > 0 && leaveDeed(app) !== undefined,
     act: (app, nodes = someone(app, 'leave')) =>
       app.command(`${leaveDeed(app)?.name} ${namesOf(nodes)}`, words.did.left(nodes)),
   },
   /** A command of the protocol's own. */
   deed: {
-    commands: true,
+    gives: (_, /** @type {Deed} */ { name }) => name,
     act: (app, /** @type {Deed} */ { name, label }, /** @type {number[]} */ nodes, argument = '') =>
       app.command(`${name} ${namesOf(nodes)} ${argument}`.trim(), words.did.deed(deedName({ name, label }), nodes)),
   },
   /** Dead nodes start again, with nothing. */
-  wipe: { commands: true, act: (app, /** @type {number[]} */ nodes) => app.command(`restart ${namesOf(nodes)} empty`, words.did.wiped(nodes)) },
+  wipe: {
+    gives: 'restart 1 empty',
+    act: (app, /** @type {number[]} */ nodes) => app.command(`restart ${namesOf(nodes)} empty`, words.did.wiped(nodes)),
+  },
   /** Changes a setting of the run on screen. */
   set: {
+    gives: (_, /** @type {Knob} */ { name }) => `set ${name}`,
     async act(app, /** @type {Knob} */ knob, /** @type {string} */ value) {
-      if (isLocked(knob.name)) return app.say(words.refused.locked(knob.label));
       const { signal } = app.navigation;
       const effective = await effectiveValue(app, knob, value);
       if (!signal.aborted) await app.command(`set ${knob.name} ${value}`, words.did.set(knob.label, effective));
