@@ -172,7 +172,8 @@ for (const [index, { name, knobs, default_nodes: nodes }] of systems.entries()) 
     test(`${name}, seed ${seed}: the visitor gives no forbidden command, and changes no locked setting`, async (t) => {
       const random = new Random(100 * seed + index);
       // The page draws nodes and seeds of its own.
-      t.mock.method(Math, 'random', () => random.below(1e6) / 1e6);
+      const draws = new Random(seed);
+      t.mock.method(Math, 'random', () => draws.below(1e6) / 1e6);
       const text = `protocol ${name}; topology mesh; nodes ${Math.max(6, nodes ?? 0)}; ${FAULTS}`;
       await visit('', text);
       // Previous run and Undo must not lead to the previous test's run.
