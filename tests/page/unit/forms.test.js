@@ -167,6 +167,25 @@ test('a choice in the title’s menu can come with a typed size', async () => {
   }
 });
 
+test('a system in the title’s menu starts with the size that was typed there', async () => {
+  await openWorkbench('nodes 4');
+  await app.press('title');
+  type(one('.title-menu input'), '9');
+  await click(all('.title-menu button').find(({ textContent }) => textContent.trim().startsWith('SWIM')));
+  assert.deepEqual([app.setup.protocol, app.run.shown.nodes], ['swim', 9]);
+});
+
+test('a reload keeps a setting that waits', async () => {
+  await openWorkbench('nodes 20; at 0s inject 1');
+  type(field('nodes'), '12');
+  await click(deck('play'));
+  const stored = JSON.stringify(Object.assign({}, ...app.parts.map(({ rememberOpen }) => rememberOpen?.())));
+  await openWorkbench('nodes 20; at 0s inject 1');
+  for (const { reopen } of app.parts) reopen?.(JSON.parse(stored), async (setup) => setup);
+  await frame(0);
+  assert.deepEqual([field('nodes').value, waits('nodes'), app.run.shown.nodes], ['12', true, 20]);
+});
+
 test('a button in What if acts on the typed value', async () => {
   await openWorkbench('nodes 6; at 0s inject 1');
   await press('whatIf');

@@ -91,7 +91,7 @@ export class Panel {
     const source = link ?? readAddress(session?.question ?? '');
     this.#choices = inLanguage(await this.#app.client.ask('advisable'));
     if (signal.aborted) return;
-    pushDialog('cluster');
+    pushDialog('cluster', this.#app.navigation.experiment.isOpen);
     this.#app.session.pause();
     this.#ask(source?.asked ?? {});
     this.#dialog.open();

@@ -1,6 +1,6 @@
 /** Settings as labeled fields. */
 import { shapeOf } from '../../engine/network.js';
-import { isLocked } from '../../session/allowed.js';
+import { isFixed, isLocked } from '../../session/allowed.js';
 import { NUMERIC_KINDS, readSetting } from '../../ui/typed-value.js';
 import { delayClickFor } from '../../ui/typing.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
@@ -16,7 +16,11 @@ import { localized, readable, stepped } from './values.js';
 /** @param {Event} event */
 const inputOf = ({ target }) => /** @type {HTMLInputElement} */ (target);
 /** @param {Field} field */
-const isDisabled = ({ name, cosmetic, isIgnored }) => isIgnored || (!cosmetic && isLocked(name));
+function isDisabled({ name, cosmetic, isIgnored, scope }) {
+  // Only locks bind an experiment.
+  const mustStay = scope === 'what-if' ? isLocked : isFixed;
+  return isIgnored || (!cosmetic && mustStay(name));
+}
 /** @param {Field} field */
 const idOf = ({ name, scope = 'set' }) => `${scope}-${name}`;
 /** @param {string} value */
