@@ -2,24 +2,33 @@
 import { html, render } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 
+/** @typedef {() => string} Text Called again whenever the language changes. */
+/** @typedef {{ label: Text, act: () => void }} Way */
+
+/** @type {Way} */
+const CLOSE = { label: () => words.notice.close, act() {} };
+
 export class Notice {
-  /** The sentence on screen; '' if there is none. */
-  sentence = '';
   /** The id by which a part recognizes its own note; '' if the one on screen has none. */
   id = '';
   #host;
+  /** @type {{ sentence: Text, ways: Way[] } | null} */
+  #shown = null;
 
   /** @param {HTMLElement} host  An alert. */
   constructor(host) {
     this.#host = host;
   }
 
-  /** @param {string} sentence @param {{ label: string, act: () => void }[]} ways  Ways on, beside closing it. */
+  /** The sentence on screen; '' if there is none. */
+  get sentence() {
+    return this.#shown?.sentence() ?? '';
+  }
+
+  /** @param {Text} sentence @param {Way[]} ways  Ways on, beside closing it. */
   show(sentence, ways) {
-    const button = (/** @type {{ label: string, act: () => void }} */ { label, act }) =>
-      html`<button type="button" class="button" @click=${() => (this.clear(), act())}>${label}</button>`;
-    render(html`<p>${sentence}</p><div class="group">${[...ways, { label: words.notice.close, act: () => {} }].map(button)}</div>`, this.#host);
-    this.sentence = sentence;
+    this.#shown = { sentence, ways };
+    this.restyle();
     this.id = '';
     this.#host.classList.remove('docked');
     this.#host.hidden = false;
@@ -27,7 +36,7 @@ export class Notice {
 
   /**
    * Shows a note about what is on the stage, which makes room for it.
-   * @param {string} sentence
+   * @param {Text} sentence
    * @param {string} [id]
    */
   dock(sentence, id = '') {
@@ -36,8 +45,16 @@ export class Notice {
     this.#host.classList.add('docked');
   }
 
+  /** Words the notice on screen in the page's language. */
+  restyle() {
+    if (!this.#shown) return;
+    const button = (/** @type {Way} */ { label, act }) =>
+      html`<button type="button" class="button" @click=${() => (this.clear(), act())}>${label()}</button>`;
+    render(html`<p>${this.sentence}</p><div class="group">${[...this.#shown.ways, CLOSE].map(button)}</div>`, this.#host);
+  }
+
   clear() {
-    this.sentence = '';
+    this.#shown = null;
     this.id = '';
     this.#host.hidden = true;
   }

@@ -64,7 +64,7 @@ export class OnDemand {
       refresh();
     } catch (error) {
       if (!(error instanceof LoadError)) throw error;
-      notice.show(error.message, []);
+      notice.show(() => error.message, []);
     }
   }
 }

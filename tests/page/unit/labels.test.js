@@ -72,6 +72,17 @@ test('in German too, the next item is one that no node holds', async () => {
   assert.doesNotMatch(app.run.shown.story.lines.map(({ event }) => event.value).join(), new RegExp(english));
 });
 
+test('an open notice follows the language, with its buttons', async () => {
+  await open(parse('swim'));
+  await press('customTopology');
+  const parts = () => [...document.querySelectorAll('#notice p, #notice button')].map((part) => part.textContent);
+  const english = parts();
+  await press('Deutsch');
+  assert.equal(english.length, 3);
+  for (const [i, text] of parts().entries()) assert.notEqual(text, english[i]);
+  app.notice.clear();
+});
+
 test('choosing a language takes `lang` out of the address, and nothing else', async () => {
   history.replaceState(history.state, '', '?only=inject,kill&lang=de&loss=10%25#here');
   await press('English');

@@ -48,7 +48,7 @@ export class WarningsPanel {
     const isStale = () =>
       this.#lessons.track !== track || track?.place !== place || this.#app.session.modes.has('presenter', 'embed');
     const watch = () => void (isStale() && close());
-    if (isStale()) return void (notice && this.#app.notice.show(notice, []));
+    if (isStale()) return void (notice && this.#app.notice.show(() => notice, []));
     this.#close = close;
     const buttons = [...actions, { label: words.notice.close, act() {} }].map(({ label, act }) =>
       way(label, () => {

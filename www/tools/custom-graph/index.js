@@ -20,7 +20,7 @@ function undrawnNotice(app) {
     } else if (isShown) {
       announcedTopology = setup.topology;
     } else if (announcedTopology !== setup.topology && !notice.sentence) {
-      notice.dock(words.customGraph.undrawn, 'undrawn');
+      notice.dock(() => words.customGraph.undrawn, 'undrawn');
       announcedTopology = setup.topology;
     }
   };

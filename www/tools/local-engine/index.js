@@ -58,7 +58,7 @@ export function setUpLocalEngine({ local, verify }) {
       picker.value = '';
       const { notice } = await started;
       const { message: cause } = /** @type {Error} */ (error);
-      notice.show(words.localEngine.failed(cause === OUTDATED_ENGINE ? words.localEngine.outdated : cause), []);
+      notice.show(() => words.localEngine.failed(cause === OUTDATED_ENGINE ? words.localEngine.outdated : cause), []);
     }
   });
 
