@@ -70,6 +70,11 @@ function checkPeriod(sides, kind, period) {
     if (text.includes(' of ')) {
       const { yes, total } = side.countAt(kind, until);
       assert.deepEqual(text.split(' of ').map(numberOf), [yes, total], `${kind}, side ${i}`);
+    } else if (text === 'unaffected') {
+      for (let at = origin; at <= until; at += 1e5) {
+        const count = side.countAt(kind, at);
+        assert.equal(count?.yes, count?.total, `${kind} is affected at ${at}`);
+      }
     } else if (!['…', '–'].includes(text)) {
       const event = /^after (.+?)(?: \(#\d+\))?$/.exec(since)?.[1];
       const isNamed = ({ acts }) => acts.some((act) => act.at === origin && ORIGINS[event].test(act.text));

@@ -83,6 +83,40 @@ test('a trace that fails says why, and is not requested again', async (t) => {
   assert.deepEqual([document.querySelector('.this-run .empty').textContent, mock.callCount()], ['Out of memory.', 1]);
 });
 
+test('a crash during another node’s pause is timed from the crash', async () => {
+  const commands = 'at 2s freeze 3; at 4s kill 5; at 9s thaw 3; at 20s restart 5';
+  const { rows } = await endingOf(`heartbeat; seed 2; nodes 6; ${commands}`, 'timeout', '10s');
+  const [{ values, since }] = rows.find(({ kind }) => kind === 'dead').periods;
+  assert.deepEqual([values[1], since], ['4 of 5', 'after the kill']);
+});
+
+test('a curve shows every dip that lasts a tenth of a second, however late', () => {
+  const scenario = 'swim; seed 1; nodes 6; set indirect false; at 2s cut 1 | 4';
+  const { samples, until } = traceBoth(glue, [parse(scenario), parse(scenario)], 0);
+  const engine = new glue.Workshop(parse(scenario));
+  let [dips, length] = [0, 0];
+  for (let at = 2e6; at < until; at += 20_000) {
+    engine.advance(at, Infinity);
+    const [{ yes, total }] = engine.questions().questions;
+    length = yes < total ? length + 20_000 : 0;
+    if (length !== 140_000) continue;
+    dips += 1;
+    assert.ok(samples.members.findLast((sample) => sample.at <= at).counts[0].yes < total, `at ${at}`);
+  }
+  engine.free();
+  assert.ok(dips > 10);
+});
+
+test('a side whose count never falls is called unaffected', async () => {
+  assert.match(resultsOf(await endingOf(...historyOf('O8'))).join('; '), /unaffected → [\d.]+ s after resuming/);
+});
+
+test('the actions that times count from keep their words on a crowded axis', async () => {
+  const reads = [5, 6, 7, 8, 9, 10, 11, 12].map((second) => `at ${second}s get 2`).join('; ');
+  const { actions } = await endingOf(`redis; seed 1; nodes 6; at 2s kill 1; ${reads}`, 'node-timeout', '3s');
+  assert.ok(actions.length < 9 && actions[0] === 'Killed master 1', actions.join());
+});
+
 test('rewinding takes the results back', async () => {
   await endingOf(RUMOR, 'fanout', '3');
   await seekBoth(2e6);

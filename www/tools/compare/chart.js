@@ -33,9 +33,10 @@ const GAP_WIDTH = 0.03;
 const TAIL = 0.1;
 /** The size of the marks' texts, and the room for the vertical scale, in ems, as in chart.css. */
 const SMALL_TEXT = 0.8;
-const SCALE_WIDTH = 2.2;
-/** In a column that is lower than this many ems, the marks' texts get two lines instead of three. */
-const LOW_COLUMN_EMS = 19;
+const SCALE_WIDTH = 2.5;
+/** The marks' texts get one more line below a single row, and one more unless the column is low. */
+const MARK_LINES = 2;
+const LOW_COLUMN_EMS = 20;
 
 /** @type {(row: Row, side: number) => boolean} */
 const hasSide = (row, side) => (row.side ?? side) === side;
@@ -110,7 +111,7 @@ const pairOf = ([left, right], headings) =>
 function resultOf(row, panel, { allMarks, now, timeText, headings }) {
   const result = labelsOf(row.samples, panel, now);
   if (!result) return null;
-  const { origin, cause, labels } = result;
+  const { origin, until, cause, labels } = result;
   const since = originText(allMarks, origin, cause);
   const dots = [];
   const values = [];
@@ -120,11 +121,12 @@ function resultOf(row, panel, { allMarks, now, timeText, headings }) {
     else if (label && label.duration !== null && since) {
       dots.push(svg`<path class="dot ${SIDE_CLASSES[side]}" d="M${xOf(panel, label.at)} 0h0"></path>`);
       values.push(timeText(label.duration));
-    } else values.push(label ? words.number.of(label.count.yes, label.count.total) : NO_LABEL);
+    } else if (label?.isUnaffected) values.push(words.compare.unaffected);
+    else values.push(label ? words.number.of(label.count.yes, label.count.total) : NO_LABEL);
   }
   const isTimed = dots.length > 0;
   const text = html`<p class="result" style="--left: ${panel.left}%; --width: ${panel.width}%" data-origin=${origin}
-    data-until=${Math.min(now, panel.next - 1)}><span>${pairOf(values, headings)}</span>
+    data-until=${until}><span>${pairOf(values, headings)}</span>
     <small>${isTimed ? since : nothing}</small></p>`;
   const originLine = isTimed ? svg`<path class="origin" d="M${xOf(panel, origin)} 0V100"></path>` : nothing;
   return { text, originLine, dots };
@@ -156,12 +158,14 @@ function rowOf(row, axis) {
 }
 
 /**
- * @param {Axis['marks']} marks
+ * @param {Row[]} rows
+ * @param {Axis} axis
  * @param {{ width: number, height: number }} ems
- * @param {string[]} headings
  */
-function actionsOf(marks, ems, headings) {
-  const texts = placeTexts(marks, (ems.width - SCALE_WIDTH) / SMALL_TEXT, ems.height < LOW_COLUMN_EMS ? 2 : 3);
+function actionsOf(rows, { panels, marks, now, headings }, ems) {
+  const origins = rows.flatMap(({ samples }) => panels.map((panel) => labelsOf(samples, panel, now)?.origin));
+  const maxLines = MARK_LINES + (ems.height < LOW_COLUMN_EMS ? 0 : 1) + (rows.length > 1 ? 0 : 1);
+  const texts = placeTexts(marks, origins, (ems.width - SCALE_WIDTH) / SMALL_TEXT, maxLines);
   const lines = 1 + Math.max(0, ...texts.map(({ line }) => line));
   const ticks = texts.map(({ x, line }) => html`<i style="left: ${x}%; --line: ${line}"></i>`);
   const labels = texts.map(({ x, left, width, line, text, side }) => {
@@ -189,7 +193,7 @@ function curvesOf(runs, trace, { inRounds, ems, headings }) {
   const { interval } = runs[0].shown;
   const timeText = (/** @type {number} */ us) => (inRounds ? words.rounds(roundOf(us, interval)) : durationText(us));
   const axis = { panels, marks, allMarks, now, timeText, headings };
-  return html`${rows.map((row) => rowOf(row, axis))}${actionsOf(marks, ems, headings)}`;
+  return html`${rows.map((row) => rowOf(row, axis))}${actionsOf(rows, axis, ems)}`;
 }
 
 /**

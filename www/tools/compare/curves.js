@@ -17,7 +17,7 @@
  */
 /**
  * What stands at the end of a side's curve: its count or, once that is complete, how long it took.
- * @typedef {{ count: Count, at: number, duration: number | null }} Label
+ * @typedef {{ count: Count, at: number, duration: number | null, isUnaffected?: boolean }} Label
  */
 
 /** More rows or periods would leave no room for their labels. */
@@ -128,7 +128,7 @@ export function chartOf(trace, now) {
 
 /**
  * Returns the action from which a row's times count: the latest one before its last change that found both sides level,
- * or that set both back.
+ * that set both back, or that gave the count a new subject.
  * @param {Sample[]} samples
  * @param {Period} period
  * @param {number} lastChange
@@ -139,8 +139,11 @@ function originOf(samples, period, lastChange) {
     const count = sampleAt(samples, at)?.counts?.[side];
     return count ? count.total - count.yes : 0;
   };
+  const subjectsAt = (/** @type {number} */ at) => sampleAt(samples, at)?.subjects ?? [];
   const isFreshStart = (/** @type {number} */ action) =>
-    findsLevel(samples, action) || SIDES.every((side) => missingAt(action, side) > missingAt(action - 1, side));
+    findsLevel(samples, action) ||
+    subjectsAt(action).some((node) => !subjectsAt(action - 1).includes(node)) ||
+    SIDES.every((side) => missingAt(action, side) > missingAt(action - 1, side));
   return period.actions.findLast((action) => action <= lastChange && isFreshStart(action)) ?? period.start;
 }
 
@@ -150,7 +153,7 @@ function originOf(samples, period, lastChange) {
  * @param {Sample[]} samples
  * @param {Period} period
  * @param {number} now
- * @returns {{ origin: number, cause: Sample['cause'], labels: (Label | null)[] } | null}
+ * @returns {{ origin: number, until: number, cause: Sample['cause'], labels: (Label | null)[] } | null}
  */
 export function labelsOf(samples, period, now) {
   const lastChange = changesIn(samples).findLast(within(period));
@@ -162,7 +165,10 @@ export function labelsOf(samples, period, now) {
   );
   // Of two completions, one would have to be chosen.
   const hasTimes = completions.every(({ length }) => length <= 1);
-  const latest = sampleAt(samples, Math.min(now, period.next - 1));
+  // If an action ends the tracking, the counts are those that it found.
+  const ending = samples.find(({ at, counts }) => at > lastChange.at && !counts && period.actions.includes(at));
+  const until = Math.min(now, period.next - 1, (ending?.at ?? Infinity) - 1);
+  const latest = sampleAt(samples, until);
   const labels = SIDES.map((side) => {
     const change = changesIn(samples, [side]).findLast(within(period));
     if (change && change.at > now) return null;
@@ -171,7 +177,9 @@ export function labelsOf(samples, period, now) {
       return { count, at: change.at, duration: count.completedAt - origin };
     }
     // A count that is no longer tracked may have moved on since.
-    return latest?.counts ? { count: latest.counts[side], at: latest.at, duration: null } : null;
+    if (!latest?.counts) return null;
+    const isUnaffected = samples.every((one) => !isCounted(one) || (shareOf(one, side) ?? 1) === 1);
+    return { count: latest.counts[side], at: latest.at, duration: null, isUnaffected };
   });
-  return { origin, cause: samples.find(({ at }) => at === origin)?.cause ?? null, labels };
+  return { origin, until, cause: samples.find(({ at }) => at === origin)?.cause ?? null, labels };
 }

@@ -20,6 +20,8 @@ import { words } from '../../words/words.js';
 
 /** The room beside a text, in ems. */
 const PADDING = 0.5;
+/** No axis has room for more. */
+const MAX_TEXTS = 12;
 
 /**
  * Returns a mark for each command so far, in order of time.
@@ -63,30 +65,41 @@ export function originText(marks, origin, cause) {
 }
 
 /**
- * Puts each text on the first line that has room for it. If the lines run out, the earliest texts are left out.
+ * Puts each text on the first line that has room for it, in order of time.
  * @param {(Mark & { x: number })[]} marks
  * @param {number} ems The axis's width.
- * @param {number} maxLines
- * @returns {PlacedText[]}
  */
-export function placeTexts(marks, ems, maxLines) {
+function stacked(marks, ems) {
   /** @type {PlacedText[]} */
-  let placed = [];
-  for (const { x, side, text: whole } of marks.filter(({ text }) => text).toReversed()) {
+  const placed = [];
+  for (const { x, side, text: whole } of marks) {
     const text = truncate(whole, ems - 2 * PADDING, 1);
     const width = (100 * (textWidth(text, 1) + PADDING)) / ems;
     // A text begins at its mark or else, near the right edge, ends there.
     const left = x + width <= 100 ? x : Math.max(0, x - width);
-    const texts = [{ x, left, width, line: 0, text, side }, ...placed].map((one) => ({ ...one }));
-    for (const [i, one] of texts.entries()) {
-      const touching = texts
-        .slice(0, i)
-        .filter((other) => other.left < one.left + one.width && one.left < other.left + other.width);
-      one.line = 0;
-      while (touching.some(({ line }) => line === one.line)) one.line += 1;
-    }
-    if (texts.some(({ line }) => line >= maxLines)) break;
-    placed = texts;
+    const touching = placed.filter((other) => other.left < left + width && left < other.left + other.width);
+    let line = 0;
+    while (touching.some((other) => other.line === line)) line += 1;
+    placed.push({ x, left, width, line, text, side });
   }
   return placed;
+}
+
+/**
+ * Places as many texts as the lines have room for: first those of the actions that times count from, then the latest.
+ * @param {(Mark & { x: number })[]} marks
+ * @param {(number | undefined)[]} origins
+ * @param {number} ems The axis's width.
+ * @param {number} maxLines
+ */
+export function placeTexts(marks, origins, ems, maxLines) {
+  const latestFirst = marks.filter(({ text }) => text).toReversed();
+  const wanted = new Set([...latestFirst.filter(({ at }) => origins.includes(at)), ...latestFirst]);
+  /** @type {typeof marks} */
+  let chosen = [];
+  for (const mark of [...wanted].slice(0, MAX_TEXTS)) {
+    const more = marks.filter((one) => one === mark || chosen.includes(one));
+    if (stacked(more, ems).every(({ line }) => line < maxLines)) chosen = more;
+  }
+  return stacked(chosen, ems);
 }

@@ -15,6 +15,7 @@ import { isSettled } from '../../engine/questions.js';
  * @typedef {object} Sample
  * @property {number} at
  * @property {Count[] | null} counts Left and right. Null once either side has stopped tracking this kind.
+ * @property {number[]} subjects The nodes that a count of beliefs is about, on the left.
  * @property {boolean} isSettled Whether both sides have converged or are stuck.
  * @property {Pick<ActionQuestion, 'action' | 'command'> | null} cause The action that raised both questions at `at`.
  */
@@ -33,6 +34,10 @@ const MAX_WAIT_US = 120e6;
 /** A write takes milliseconds and a failover a minute, so the gap between samples grows with the action's age. */
 const GAP_SHARE = 1 / 50;
 const MIN_GAP_US = 4000;
+/** A count can dip briefly at any time, as under false suspicions. Only a shorter dip than this may go unseen. */
+const MAX_GAP_US = 100_000;
+/** These kinds count what nodes believe about some subjects. */
+const ABOUT_SUBJECTS = ['dead', 'left', 'back'];
 
 /**
  * Returns the questions that have something to count, the newest first.
@@ -59,7 +64,8 @@ function nextSampleTime(actions, now) {
   const nextAction = actions.find((at) => at > now) ?? Infinity;
   // The sample just before an action tells what that action found.
   const limit = now < nextAction - 1 ? nextAction - 1 : nextAction;
-  return Math.min(now + Math.max(MIN_GAP_US, Math.round(GAP_SHARE * age)), limit);
+  const gap = Math.min(MAX_GAP_US, Math.max(MIN_GAP_US, Math.round(GAP_SHARE * age)));
+  return Math.min(now + gap, limit);
 }
 
 /**
@@ -69,14 +75,15 @@ function nextSampleTime(actions, now) {
  * @returns {Sample}
  */
 function sampleOf([left, right], previousAt, at) {
-  if (!left || !right) return { at, counts: null, isSettled: true, cause: null };
+  if (!left || !right) return { at, counts: null, subjects: [], isSettled: true, cause: null };
   const counts = [left, right].map(({ yes, total, end, relapses }) => {
     const ends = [end, ...relapses.map((relapse) => relapse.end)];
     return { yes, total, completedAt: ends.findLast((time) => time !== null && time > previousAt) ?? null };
   });
   const isRaised = left.start === at && right.start === at && left.action === right.action;
   const cause = isRaised ? { action: left.action, command: left.command } : null;
-  return { at, counts, isSettled: isSettled(left) && isSettled(right), cause };
+  const subjects = ABOUT_SUBJECTS.includes(left.kind) ? left.subjects : [];
+  return { at, counts, subjects, isSettled: isSettled(left) && isSettled(right), cause };
 }
 
 /** @param {Sample | undefined} sample */
@@ -116,7 +123,9 @@ export function traceBoth(glue, setups, atLeastUs) {
   try {
     /** @type {Trace['samples']} */
     const samples = {};
+    /** @type {Trace['ownSamples']} */
     const ownSamples = [{}, {}];
+    const round = Math.max(...engines.map((engine) => engine.frame(0).interval));
     let end = Infinity;
     let previousAt = -1;
     for (let now = 0; ; now = nextSampleTime(actions, now)) {
@@ -125,7 +134,9 @@ export function traceBoth(glue, setups, atLeastUs) {
       record(samples, questions, previousAt, now);
       for (const [side, own] of questions.entries()) record(ownSamples[side], [own, own], previousAt, now);
       if (now >= lastAction && now < end) {
-        const hasResults = questions.flat().every(isSettled) && engines.every(isQuiet);
+        // A count that is stuck can still fall, so it must have held for a round.
+        const hasHeld = ownSamples.flatMap(Object.values).every((list) => list.at(-1).at + round <= now);
+        const hasResults = hasHeld && questions.flat().every(isSettled) && engines.every(isQuiet);
         if (hasResults || now >= lastAction + MAX_WAIT_US) end = now;
       }
       if (now >= Math.max(end, atLeastUs)) return { samples, ownSamples, actions, end, until: now };
