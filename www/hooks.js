@@ -19,7 +19,8 @@
  * @property {() => number | undefined} [tempo]  A factor on the run's speed. The first part that gives one decides.
  * @property {() => Record<string, unknown>} [remember]  The part's state as JSON, under its name, to save with the run.
  * @property {(state: Record<string, any>) => void} [recall]  Receives that state when the saved run is opened again.
- * @property {() => Record<string, unknown>} [rememberOpen]  Like `remember`, for state that a reload restores. Back does so only for a run that was left during This run.
+ * @property {() => Record<string, unknown>} [rememberOpen]  Like `remember`, for state that a reload
+ *   restores. Back does so only for a run that was left during This run.
  * @property {(state: Record<string, any>, migrate: import('./session/reload.js').Migrate) => void} [reopen]  Receives
  *   that state after a reload. Any setup in it must pass through `migrate`.
  * @property {() => void} [restyle]  Another theme or text size.

@@ -2,10 +2,11 @@
  * Whether the page's link lets its visitor give a command, or choose a run. `App.command` and `App.openChosen` enforce
  * this, and the gate asks it for every button. Lessons, links, tools' experiments, Undo and Back do not pass here.
  */
+import { readAct, settingsAt } from '../engine/acts.js';
 import { isSameValue } from '../engine/amount.js';
 import { withoutNames } from '../engine/node-names.js';
 import { allows, isFixed, isLocked } from '../session/allowed.js';
-import { commandedSettings } from '../session/setup.js';
+import { lastingSettings } from '../session/setup.js';
 import { words } from '../words/words.js';
 import { servicesOf } from './services.js';
 
@@ -61,10 +62,11 @@ export const otherDeeds = ({ deeds }) =>
  */
 function namesFor(app, command) {
   const [, ...names] = NAMES.find(([pattern]) => pattern.test(`${command} `)) ?? [];
-  if (names.length > 0) return names;
   const [verb] = command.split(' ');
-  if (app.protocol.deeds.some(({ name, needs }) => name === verb && needs === 'newcomers')) return ['join'];
   const index = otherDeeds(app.protocol).findIndex(({ name }) => name === verb);
+  // A command with a name of its own, such as Cassandra's decommission, can also have one of the protocol's buttons.
+  if (names.length > 0) return index in OWN ? [...names, OWN[index]] : names;
+  if (app.protocol.deeds.some(({ name, needs }) => name === verb && needs === 'newcomers')) return ['join'];
   // The first has a box of its own in Share. The rest are its Other commands.
   if (index === 0) return verb === servicesOf(app)?.command ? ['own', 'lookUp'] : ['own'];
   return index in OWN ? [OWN[index], 'deed'] : ['deed'];
@@ -91,25 +93,26 @@ export function whyForbidden(app, command) {
 }
 
 /**
- * Returns the names of the settings in which a setup departs from the run on screen. A size or a value that commands
- * have given that run is no departure.
+ * Returns the names of the settings in which a setup differs from what is in force in the run on screen. The size may
+ * be the first or the present one.
  * @param {App} app
  * @param {Setup} next
  */
-function departures({ setup, run, catalog }, next) {
+function changedNames({ setup, run, catalog }, next) {
   const shapeOf = (/** @type {Setup} */ { topology }) => withoutNames(topology || 'mesh');
   const names = [];
   if (next.protocol !== setup.protocol) names.push('protocol');
   if (![Number(setup.nodes), run.shown.nodes].includes(Number(next.nodes))) names.push('nodes');
   if (shapeOf(next) !== shapeOf(setup)) names.push('topology');
   if (String(next.seed) !== String(setup.seed)) names.push('seed');
-  const commanded = commandedSettings(run);
+  const commanded = lastingSettings(run);
+  const nextValues = { ...next.knobs, ...settingsAt(next.commands.map(readAct), run.clock) };
   for (const { name, default: usual } of catalog.protocols.find((one) => one.name === next.protocol)?.knobs ?? []) {
     // Anti-entropy is a button, and each new run starts with it off.
     if (name === 'anti-entropy') continue;
-    // A setting that the run on screen leaves alone takes the default of the next run's system.
-    const kept = [setup.knobs[name] ?? usual, commanded[name]].filter((value) => value !== undefined);
-    if (!kept.some((value) => isSameValue(value, next.knobs[name] ?? usual))) names.push(name);
+    // A setting that nobody has set counts as unchanged at the next system's default.
+    const inForce = commanded[name] ?? setup.knobs[name] ?? usual;
+    if (!isSameValue(inForce, nextValues[name] ?? usual)) names.push(name);
   }
   return names;
 }
@@ -121,6 +124,19 @@ function departures({ setup, run, catalog }, next) {
  * @param {(name: string) => boolean} [mustStay] An allowed tool passes `isLocked`, since only locks bind it.
  */
 export function whyLocked(app, setup, mustStay = isFixed) {
-  const name = app.run.shown && departures(app, setup).find(mustStay);
+  const name = app.run.shown && changedNames(app, setup).find(mustStay);
   return name ? lockedText(app, name) : '';
+}
+
+/**
+ * Returns why the visitor may not open a scenario file, or ''. Its commands count as the visitor's, unless the run on
+ * screen has them too.
+ * @param {App} app
+ * @param {Setup} setup
+ */
+export function whyFileForbidden(app, setup) {
+  const known = new Set(app.run.acts.map(({ at, text }) => `${at} ${text}`));
+  const added = setup.commands.map(readAct).filter(({ at, text }) => !known.has(`${at} ${text}`));
+  const reasons = added.map(({ text }) => whyForbidden(app, text));
+  return whyLocked(app, setup) || (reasons.find(Boolean) ?? '');
 }

@@ -179,11 +179,22 @@ test('a reload keeps a setting that waits', async () => {
   await openWorkbench('nodes 20; at 0s inject 1');
   type(field('nodes'), '12');
   await click(deck('play'));
-  const stored = JSON.stringify(Object.assign({}, ...app.parts.map(({ rememberOpen }) => rememberOpen?.())));
+  const stored = JSON.stringify(Object.assign({}, ...app.parts.map(({ remember }) => remember?.())));
   await openWorkbench('nodes 20; at 0s inject 1');
-  for (const { reopen } of app.parts) reopen?.(JSON.parse(stored), async (setup) => setup);
+  for (const { recall } of app.parts) recall?.(JSON.parse(stored));
   await frame(0);
   assert.deepEqual([field('nodes').value, waits('nodes'), app.run.shown.nodes], ['12', true, 20]);
+});
+
+test('a setting that waits outlasts What if', async () => {
+  await openWorkbench('nodes 8; at 0s inject 1');
+  type(field('nodes'), '12');
+  await click(deck('play'));
+  await press('whatIf');
+  await press('trySetting', 'loss', '10%');
+  await press('closeWhatIf');
+  await until(() => field('nodes'));
+  assert.deepEqual([field('nodes').value, waits('nodes'), app.run.shown.nodes], ['12', true, 8]);
 });
 
 test('a button in What if acts on the typed value', async () => {

@@ -130,3 +130,42 @@ test('the card lists items in the page’s language, and writes them by their ow
   speak('en');
   assert.equal(lastCommand(), 'put 1 item soup');
 });
+
+test('a lock holds a value that a command has set', async () => {
+  await visit('?lock=loss', 'nodes 8; at 0s set loss 30%');
+  assert.equal(app.mayGoHome, false);
+  await press('workbench');
+  await frame(0);
+  const menu = document.getElementById('set-protocol');
+  menu.value = 'swim';
+  menu.dispatchEvent(new window.Event('change'));
+  await frame(0);
+  await press('applySettings');
+  assert.deepEqual([app.setup.protocol, app.setup.knobs.loss], ['swim', '30%']);
+  await press('closeWorkbench');
+});
+
+test('a file gives no forbidden command, and opens no tool that a lock removes', async () => {
+  await visit('?lock=all&only=inject', 'nodes 8; at 0s kill 3');
+  const { scenario: openScenario, configuration, program, challenge } = app.files.handlers;
+  const file = (commands) => `gossip 8; seed 1; nodes 8; at 0s kill 3; ${commands}`;
+  await assert.rejects(openScenario(file('at 9s set loss 90%')), /is locked/);
+  const restricted = { message: words.refused.restricted };
+  await assert.rejects(openScenario(file('at 1s kill 2')), restricted);
+  for (const open of [configuration, program, challenge]) await assert.rejects(open('', 'file'), restricted);
+  await openScenario(file('at 1s inject 1 tea'));
+  assert.equal(lastCommand(), 'inject 1 tea');
+});
+
+test('New run does not keep added nodes if the size is locked', async () => {
+  await visit('?lock=all', 'protocol swim; nodes 6');
+  await press('addNode');
+  await press('newRun');
+  assert.equal(app.run.shown.nodes, 6);
+});
+
+test('a link that allows Cassandra’s fourth command still allows Decommission', async () => {
+  await visit('?only=own4', 'protocol cassandra; nodes 6');
+  await app.command('decommission 3', '');
+  assert.equal(lastCommand(), 'decommission 3');
+});

@@ -78,10 +78,6 @@ export class Panel {
     });
   }
 
-  close() {
-    this.#dialog.close();
-  }
-
   /**
    * @param {Link | undefined} link  What a link asks; else what was asked last, even before a reload.
    * @param {AbortSignal} signal

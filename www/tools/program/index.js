@@ -1,5 +1,6 @@
 /** Write the node yourself: twenty lines of Python that the engine runs at every node, and faults judge. */
 import { OnDemand } from '../../ui/on-demand.js';
+import { words } from '../../words/words.js';
 import { solutionIn } from './travel.js';
 
 /** @type {import('../../app.js').Part} */
@@ -16,6 +17,11 @@ export default (app) => {
       app.refuse(/** @type {Error} */ (error).message);
     }
     return true;
+  }
+  /** A file opens the editor only if the link allows that. */
+  function deskForFile() {
+    if (!editor.value?.isOpen && !app.gate.isAllowed('program')) throw new Error(words.refused.restricted);
+    return editor.load();
   }
   return {
     actions: {
@@ -36,8 +42,8 @@ export default (app) => {
     },
     routes: { editor: openAddress },
     files: {
-      program: async (text) => (await editor.load()).openProgram(text),
-      challenge: async (text) => (await editor.load()).openChallenge(text),
+      program: async (text) => (await deskForFile()).openProgram(text),
+      challenge: async (text) => (await deskForFile()).openChallenge(text),
     },
     opened() {
       // The Code view of a program is the stepper, with or without the editor.
