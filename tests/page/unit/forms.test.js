@@ -197,6 +197,35 @@ test('a setting that waits outlasts What if', async () => {
   assert.deepEqual([field('nodes').value, waits('nodes'), app.run.shown.nodes], ['12', true, 8]);
 });
 
+test('Keep takes a value that was only typed, and none while the field’s is refused', async () => {
+  await openWorkbench('nodes 6; at 0s inject 1');
+  await press('whatIf');
+  await until(() => one('#what-if-loss'));
+  const keep = async (text) => {
+    type(one('#what-if-loss'), text);
+    await frame(0);
+    assert.equal(one('[data-action=keepSetting]').disabled, false);
+    await click(one('[data-action=keepSetting]'));
+  };
+  await keep('20');
+  await until(() => app.session.keptSetting === 'loss');
+  assert.equal(inForce('loss'), '20%');
+  await press('whatIf');
+  await press('trySetting', 'loss', '30%');
+  await frame(0);
+  await keep('150');
+  assert.ok(one('[data-action=keepSetting]').disabled && one('#what-if .note').textContent.trim());
+  assert.ok(app.navigation.experiment.isOpen);
+});
+
+test('New run with a refused value shows its field among the main settings', async () => {
+  await openWorkbench('nodes 6; at 0s inject 1');
+  type(field('loss'), '150');
+  await click(deck('newRun'));
+  await frame(0);
+  assert.ok(field('loss').closest('.overview') && problemOf('loss'));
+});
+
 test('a button in What if acts on the typed value', async () => {
   await openWorkbench('nodes 6; at 0s inject 1');
   await press('whatIf');
