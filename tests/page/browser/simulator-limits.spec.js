@@ -1,6 +1,6 @@
 // The notice for a run that a limit of the simulator has changed.
 import words from '../../../www/words/en.js';
-import { dropFile, expect, linkTo, press, status, test } from './fixtures.js';
+import { expect, linkTo, press, status, test } from './fixtures.js';
 import { raiseSetting } from './what-if.js';
 
 test('a run that reaches a limit of the simulator says so in a line that opens the details', async ({ page }) => {
@@ -21,11 +21,9 @@ test('a run that reaches a limit of the simulator says so in a line that opens t
 });
 
 test('What if says how many of its runs reached a limit', async ({ page }) => {
-  await page.goto('index.html?nodes=7&only=whatIf');
-  await expect(status(page)).toContainText('of 7');
   // The restart reaches the limit, and What if repeats a restart only if the link forbids its own experiment.
   const scenario = 'gossip 6; protocol swim; nodes 40; set latency 1ms; at 0s kill 2,3; at 1s restart 2';
-  await dropFile(page, 'restart.gossip', scenario);
+  await page.goto(linkTo(scenario, '?only=whatIf'));
   await expect(status(page)).toContainText('of 40');
   await press(page, words.actions.whatIf[0]);
   await raiseSetting(page, 'nodes');
