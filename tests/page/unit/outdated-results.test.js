@@ -104,7 +104,7 @@ async function openCluster() {
   const panel = new Panel(app);
   await panel.open({ asked: { product: 'consul', nodes: 6 }, isOutdated: false }, app.navigation.begin());
   await until(() => button(words.mine.watch));
-  return { panel, size: one('#cluster .choice input') };
+  return { size: one('#cluster .choice input') };
 }
 
 test('My cluster’s Watch uses the size that was typed before it', async () => {
@@ -116,7 +116,7 @@ test('My cluster’s Watch uses the size that was typed before it', async () => 
 });
 
 test('My cluster’s field shows the size in force, or one that is refused and stops Watch', async () => {
-  const { panel, size } = await openCluster();
+  const { size } = await openCluster();
   await click(button('10'));
   type(size, 'many');
   await click(button(Object.values(words.mine.places)[0]));
@@ -126,5 +126,5 @@ test('My cluster’s field shows the size in force, or one that is refused and s
   );
   await click(button('10'));
   assert.deepEqual([size.value, button(words.mine.watch).disabled], ['', false]);
-  panel.close();
+  one('#cluster').close();
 });

@@ -70,7 +70,8 @@ const within =
     at >= start && at < next;
 
 /**
- * Returns the rows that changed last, or each side's own. A row in which the sides agree is shown only if they agree in all.
+ * Returns the rows that changed last, or each side's own. A row in which the sides agree is shown only if they agree
+ * in all.
  * @param {Row[]} rows
  */
 function chooseRows(rows) {
