@@ -1,5 +1,5 @@
 /** The actions that switch the page's language. */
-import { removeParameter } from '../session/address.js';
+import { takeParameter } from '../session/address.js';
 import { chooseLanguage } from '../ui/language.js';
 import { AVAILABLE_LANGUAGES, words } from '../words/words.js';
 
@@ -17,7 +17,7 @@ export const SPEAK = Object.fromEntries(
       async act(app) {
         if (!(await chooseLanguage(tag))) return;
         // After a reload, the address would override the choice.
-        removeParameter('lang');
+        takeParameter('lang');
         app.restyle();
       },
     },

@@ -1,6 +1,7 @@
 /** Keeps the trace of two runs up to date. The pool computes it, so playback never waits. */
 import { readAct } from '../../engine/acts.js';
 import { ignoreAbort } from '../../engine/pool.js';
+import { commonPrefixLength } from '../../session/undo.js';
 import { translated } from '../../words/words.js';
 
 /** @import { Pool } from '../../engine/pool.js' */
@@ -16,8 +17,7 @@ const LEAD_US = 10e6;
  * @param {string[]} other
  */
 function firstDifference(one, other) {
-  const index = one.findIndex((command, i) => command !== other[i]);
-  const shared = index < 0 ? one.length : index;
+  const shared = commonPrefixLength(one, other);
   const next = [one[shared], other[shared]].filter(Boolean);
   return Math.min(...next.map((command) => readAct(command).at));
 }
