@@ -169,3 +169,11 @@ test('a link that allows Cassandra’s fourth command still allows Decommission'
   await app.command('decommission 3', '');
   assert.equal(lastCommand(), 'decommission 3');
 });
+
+test('only a lock takes away the opening’s offers of a larger cluster', async () => {
+  await visit('?only=inject,kill&lock=nodes', 'nodes 4');
+  assert.equal(app.gate.isAllowed('fifty'), false);
+  await visit('?only=inject,kill', 'nodes 4');
+  await press('fifty');
+  assert.equal(app.run.shown.nodes, 50);
+});
