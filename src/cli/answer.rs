@@ -374,6 +374,7 @@ fn outcome(question: &ActionQuestion) -> String {
         (_, _, Some(Waiting::Commit)) if question.action == QuestionAction::Join => {
             "The join is only staged, which stops the transfers. The ring cannot change until the next “commit”.".into()
         }
+        (_, _, Some(Waiting::FalseAlarm)) if question.action != QuestionAction::Cut => "A node was still slow.".into(),
         (_, _, Some(waiting)) if question.kind == QuestionKind::Service => {
             format!("The cluster had not recovered. {}", awaited(waiting))
         }

@@ -53,7 +53,7 @@ pub use narrative::{
 };
 pub(crate) use narrative::{PausedReplay, Replayer};
 pub use output::{
-    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, Gap, GapKind, JoinCommit, Lookup,
+    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, Donor, Gap, GapKind, JoinCommit, Lookup,
     LookupMessage, MergedWrite, MergedWrites, MessageCount, Mistakes, Newcomer, NodeAnswer, OutageCause,
     QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions,
     Relapse, Reply, RollingProgress, Rule, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreRing,

@@ -160,6 +160,7 @@ impl Timeline {
             services: world.mechanisms().services,
             lookup: self.story.lookup(world),
             rolling: self.story.rolling(world),
+            slow_nodes: raise::slow_nodes(world),
             ring: ring::describe(world),
             rule: None,
             has_rules: rule::has_rules(world),

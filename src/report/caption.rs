@@ -27,6 +27,8 @@ pub enum Phase {
     Spreading,
     /// Like `Spreading`, but for topologies other than the full mesh. Falls back to the `Spreading` caption.
     Neighbors,
+    /// Once every live node has the update. It follows the page's own sentence about that.
+    Delivered,
 }
 
 impl Caption {
@@ -39,6 +41,11 @@ impl Caption {
     /// Creates the caption shown while an update is spreading.
     pub const fn spreading(text: &'static str) -> Self {
         Self { phase: Phase::Spreading, when: &[], text }
+    }
+
+    /// Creates the remark shown once every live node has an update.
+    pub const fn delivered(text: &'static str) -> Self {
+        Self { phase: Phase::Delivered, when: &[], text }
     }
 
     /// Creates the caption shown while an update is spreading in a topology other than the full mesh.

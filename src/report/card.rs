@@ -15,6 +15,8 @@ pub struct Card {
     pub rows: Vec<Row>,
     /// The number of rows that the engine left out of `rows`.
     pub omitted: usize,
+    /// How many of those rows are about members that are rightly considered alive.
+    pub omitted_alive: usize,
     #[serde(skip)]
     pub(crate) merkle_step: Option<MerkleStep>,
 }

@@ -296,6 +296,11 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         self.machines[node.index()].handling = Some(handling);
     }
 
+    /// Returns whether a `slow` command makes a node take longer per message than the `handling` setting says.
+    pub(crate) fn is_slow(&self, node: NodeId) -> bool {
+        self.handling_of(node) > self.handling
+    }
+
     /// Resets the machine after its process has stopped. Returns the messages and timers that were waiting, and
     /// discards deferred parts.
     pub fn crash(&mut self, node: NodeId) -> VecDeque<Waiting<T, M>> {

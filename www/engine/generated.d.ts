@@ -123,6 +123,8 @@ export type ActionQuestion = {
   link: QuestionLink | null,
   /** The node that was added. */
   newcomer: Newcomer | null,
+  /** The members that gave up ranges to `newcomer`, once it has joined. Empty beyond 60 nodes. */
+  donors: Array<Donor>,
   /**
    * If the same value was written at several nodes at once, the spread of that value from any of the writers. The
    * outer question then tracks only the winning write. The nested `id` is not a command's index.
@@ -344,7 +346,9 @@ export type Card = {
   /** The rows of labeled values. */
   rows: Array<Row>,
   /** The number of rows that the engine left out of `rows`. */
-  omitted: number, };
+  omitted: number,
+  /** How many of those rows are about members that are rightly considered alive. */
+  omitted_alive: number, };
 
 /** An episode in which a node was suspected or declared dead. Times are in microseconds. */
 export type CaseView = {
@@ -661,6 +665,13 @@ export type DetectionView = {
 
 /** The direction in which to search for a call, starting from the query's position (its time and index). */
 export type Direction = "latest" | "previous" | "next";
+
+/** A member that has given a part of the ring to a new node. */
+export type Donor = {
+  /** The member. */
+  node: NodeId,
+  /** The fraction of the whole ring that it served when the join began, and that the new node serves now. */
+  share: number, };
 
 /** A link between two vertices. */
 export type Edge = {
@@ -1417,7 +1428,9 @@ export type MessageCard = {
   /** The rows of labeled values. */
   rows: Array<Row>,
   /** The number of rows that the engine left out of `rows`. */
-  omitted: number, };
+  omitted: number,
+  /** How many of those rows are about members that are rightly considered alive. */
+  omitted_alive: number, };
 
 /** How many messages were sent, and how many times a node gained the tracked update or belief. */
 export type MessageCount = {
@@ -1700,7 +1713,9 @@ export type NodeCard = {
   /** The rows of labeled values. */
   rows: Array<Row>,
   /** The number of rows that the engine left out of `rows`. */
-  omitted: number, };
+  omitted: number,
+  /** How many of those rows are about members that are rightly considered alive. */
+  omitted_alive: number, };
 
 /** The typed values that accompany a [`NodeView`]. */
 export type NodeDetails = {
@@ -1866,7 +1881,7 @@ export type OwnWindow = {
 export type Period = { since: number, until: number, state: Truth, };
 
 /** The part of a run that a [`Caption`] describes. */
-export type Phase = "opening" | "spreading" | "neighbors";
+export type Phase = "opening" | "spreading" | "neighbors" | "delivered";
 
 /** The value of one setting in the classroom preset. */
 export type PresetRule = {
@@ -1963,7 +1978,7 @@ export type Question = {
   side_effects?: Array<SideEffect>, };
 
 /** The kind of action whose effect is tracked. */
-export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair" | "set";
+export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair" | "slow" | "speed-up" | "set";
 
 /** A gap in the topology that keeps an update from reaching the remaining nodes. */
 export type QuestionGap = {
@@ -2049,6 +2064,8 @@ export type Questions = {
   lookup: Lookup | null,
   /** The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause. */
   rolling: RollingProgress | null,
+  /** The nodes that take longer to handle a message than the rest. `None` if that raises no question in this protocol. */
+  slow_nodes: Array<NodeId> | null,
   /** The hash ring, in a store with at most 15 nodes. */
   ring: StoreRing | null,
   /** The rule that explains the reaction to the latest action, or why nodes refuse clients. */

@@ -194,6 +194,10 @@ pub(super) fn finish(world: &dyn World, mut card: Card) -> Card {
         }
     }
     card.omitted = rows.len() - card.rows.len();
+    let count_alive = |rows: &[Row]| {
+        rows.iter().filter(|row| row.belief == Some(Belief::Alive) && row.status != Status::Stale).count()
+    };
+    card.omitted_alive = count_alive(&rows) - count_alive(&card.rows);
     card
 }
 

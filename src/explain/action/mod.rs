@@ -1,5 +1,6 @@
 //! Decides which question a command raises. Start with [`raise`].
 
+pub(super) mod donors;
 mod link;
 pub(super) mod newcomer;
 pub(super) mod raise;

@@ -1,5 +1,6 @@
 //! Chooses the question that a command raises, based on the command's effect and the protocol's features.
 
+use super::donors::FormerOwners;
 use super::series;
 use super::spec::{QuestionSpec, Series, is_update, spec};
 use crate::explain::check;
@@ -32,6 +33,8 @@ pub(crate) struct Before {
     extensible: Option<QuestionSpec>,
     /// Whether an update that is still spreading would stay on display after a kill.
     was_spreading: bool,
+    /// The nodes that were slow, if they get a question. Computed only for `slow`.
+    slow_nodes: Option<Vec<NodeId>>,
 }
 
 /// How a command changes which actions are tracked.
@@ -78,6 +81,7 @@ impl Before {
             held_writers: shown.iter().filter_map(held_writer).collect(),
             extensible: is_extensible.then(|| shown[0].clone()),
             was_spreading: reports.iter().find(|question| question.action != Action::Kill).is_some_and(is_spreading),
+            slow_nodes: if matches!(command, Command::Slow(..)) { slow_nodes(world) } else { None },
             was_disturbed: (may_recover || may_disturb)
                 && failover(world).is_some_and(|goal| !is_answered(world, &goal)),
         }
@@ -88,6 +92,13 @@ impl Before {
         let states = world.nodes().map(|node| (node, self.truths[node.index()], world.truth(node)));
         states.filter(|(_, old, new)| old != new && counts(*old, *new)).map(|(node, ..)| node).collect()
     }
+}
+
+/// Returns the nodes that take longer to handle a message than the rest. Returns `None` unless nodes probe each other,
+/// because other failure detectors wait far longer than a slow node takes.
+pub(crate) fn slow_nodes(world: &dyn World) -> Option<Vec<NodeId>> {
+    world.mechanisms().probe_deadline?;
+    Some(world.nodes().filter(|node| world.is_slow(*node)).collect())
 }
 
 /// Returns what to track before any action: the convergence of the average, if the protocol computes one.
@@ -127,6 +138,8 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
                 world.now() + rolling.gap * (batches - 1) + rolling.down
             }
             _ if action == Action::Cut && goal == Goal::Members => Instant::NEVER,
+            // A false alarm can come at any time, as long as a running node is slow.
+            Command::Slow(..) if world.nodes().any(|node| world.is_up(node) && world.is_slow(node)) => Instant::NEVER,
             _ => Instant::ZERO,
         };
         let link = QuestionLink::of(world, command);
@@ -143,6 +156,7 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
             earliest_end,
             link,
             newcomer,
+            former_owners: newcomer.map(|newcomer| FormerOwners::new(world, newcomer)).unwrap_or_default(),
             series,
             interrupts,
             was_disturbed,
@@ -168,11 +182,20 @@ fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool
         Command::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
         Command::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
         Command::AddNode(_) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
+        Command::Slow(nodes, _) => {
+            let were_slow = before.slow_nodes.as_ref()?;
+            let mut nodes = world.selected(nodes, true);
+            if nodes.iter().any(|node| world.is_slow(*node)) {
+                (Action::Slow, nodes)
+            } else {
+                nodes.retain(|node| were_slow.contains(node));
+                (Action::SpeedUp, nodes)
+            }
+        }
         Command::Custom(custom) => custom_action(world, before, custom, has_reply)?,
         Command::Set(..)
         | Command::Delay(..)
         | Command::Drop(_)
-        | Command::Slow(..)
         | Command::Clock(..)
         | Command::Drift(..)
         | Command::Corrupt(_) => return None,
@@ -237,6 +260,7 @@ fn goal(world: &dyn World, before: &Before, command: &Command, action: Action, s
         }
         Action::Partition | Action::Isolate | Action::Cut if is_split => disturbed().or_else(|| believed(Goal::Split)),
         Action::Partition | Action::Isolate | Action::Cut => believed(Goal::Members),
+        Action::Slow | Action::SpeedUp => believed(Goal::Members),
         Action::Resume if held_writer.is_some() => {
             held_writer.map(|&writer| Goal::Held { writer, position: Some(before.updates) })
         }

@@ -1,5 +1,6 @@
 //! A question as its command raised it, and when it supersedes an earlier one.
 
+use super::donors::FormerOwners;
 use crate::explain::model::goal::Goal;
 #[cfg(doc)]
 use crate::explain::output::ActionQuestion;
@@ -26,6 +27,7 @@ pub(crate) struct QuestionSpec {
     pub earliest_end: Instant,
     pub link: Option<QuestionLink>,
     pub newcomer: Option<Newcomer>,
+    pub former_owners: FormerOwners,
     pub series: Series,
     /// See [`ActionQuestion::interrupts`].
     pub interrupts: bool,
@@ -75,6 +77,7 @@ pub(crate) fn spec(world: &dyn World, action: Action, subjects: Vec<NodeId>, goa
         earliest_end: Instant::ZERO,
         link: None,
         newcomer: None,
+        former_owners: FormerOwners::default(),
         series: Series::default(),
         interrupts: false,
         was_disturbed: false,
@@ -87,7 +90,7 @@ pub(crate) fn is_update(action: Action) -> bool {
 }
 
 pub(crate) fn is_repair(action: Action) -> bool {
-    matches!(action, Action::Restart | Action::Resume | Action::Heal)
+    matches!(action, Action::Restart | Action::Resume | Action::Heal | Action::SpeedUp)
 }
 
 pub(crate) fn is_about_process(action: Action) -> bool {
@@ -98,10 +101,16 @@ pub(crate) fn is_about_network(action: Action) -> bool {
     matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal)
 }
 
+/// Returns whether an action changes how well messages get through, and so which false alarms to expect.
+pub(crate) fn is_about_delivery(action: Action) -> bool {
+    is_about_network(action) || matches!(action, Action::Slow | Action::SpeedUp)
+}
+
 /// Returns whether a new action changes what an earlier one did to the same processes, or to the network.
 pub(crate) fn undoes(new: &QuestionSpec, old: &QuestionSpec) -> bool {
     let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
-    is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
+    let has_changed_process = is_about_process(old.action) || old.action == Action::Slow;
+    is_about_process(new.action) && has_changed_process && has_same_nodes
         || is_about_network(new.action) && is_about_network(old.action)
 }
 

@@ -134,6 +134,7 @@ impl Evaluation {
             gap: None,
             link: None,
             newcomer: None,
+            donors: Vec::new(),
             rumor: None,
             series: Vec::new(),
             interrupts: false,

@@ -17,6 +17,7 @@ mod replay_monitor;
 mod replayer;
 mod report;
 mod requests;
+mod slowdown;
 mod timers;
 
 pub(crate) use replay::PausedReplay;

@@ -140,6 +140,17 @@ pub struct Newcomer {
     pub(crate) members_awaited: Option<u32>,
 }
 
+/// A member that has given a part of the ring to a new node.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Donor {
+    /// The member.
+    pub node: NodeId,
+    /// The fraction of the whole ring that it served when the join began, and that the new node serves now.
+    pub share: f64,
+}
+
 /// The claimant's reply to a successful commit. Times are in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

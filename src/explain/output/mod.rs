@@ -8,8 +8,8 @@ mod rule;
 
 pub use answers::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, Trigger};
 pub use details::{
-    Awareness, Gap, GapKind, JoinCommit, Mistakes, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreRing,
-    StoreWrite, UnusedLink,
+    Awareness, Donor, Gap, GapKind, JoinCommit, Mistakes, Newcomer, OutageCause, QuestionLink, SeriesCommand,
+    StoreRing, StoreWrite, UnusedLink,
 };
 pub use merge::{MergedWrite, MergedWrites};
 pub use operations::{Lookup, LookupMessage, RollingProgress};
@@ -41,6 +41,8 @@ pub struct Questions {
     pub lookup: Option<Lookup>,
     /// The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause.
     pub rolling: Option<RollingProgress>,
+    /// The nodes that take longer to handle a message than the rest. `None` if that raises no question in this protocol.
+    pub slow_nodes: Option<Vec<NodeId>>,
     /// The hash ring, in a store with at most 15 nodes.
     pub ring: Option<StoreRing>,
     /// The rule that explains the reaction to the latest action, or why nodes refuse clients.
@@ -154,6 +156,8 @@ pub struct ActionQuestion {
     pub link: Option<QuestionLink>,
     /// The node that was added.
     pub newcomer: Option<Newcomer>,
+    /// The members that gave up ranges to `newcomer`, once it has joined. Empty beyond 60 nodes.
+    pub donors: Vec<Donor>,
     /// If the same value was written at several nodes at once, the spread of that value from any of the writers. The
     /// outer question then tracks only the winning write. The nested `id` is not a command's index.
     pub rumor: Option<Box<ActionQuestion>>,
@@ -262,6 +266,10 @@ pub enum QuestionAction {
     Rolling,
     Failover,
     Repair,
+    /// Nodes were set to take longer per message than the rest.
+    Slow,
+    /// Slow nodes were set back to the usual speed.
+    SpeedUp,
     /// A setting was changed. That is tracked only if it lets a stuck update spread again.
     Set,
 }
@@ -344,7 +352,7 @@ pub enum Waiting {
     Departure,
     /// Waiting for a rolling restart to finish.
     Rolling,
-    /// Waiting to see whether a cut that does not partition the cluster causes false suspicions.
+    /// Waiting to see whether a slow node, or a cut that does not partition the cluster, causes false suspicions.
     FalseAlarm,
     /// Waiting for messages to get around a cut that does not partition the cluster. Convergence is overdue, and may
     /// not come without a heal.

@@ -118,7 +118,7 @@ impl<'a> ExecutedCommand<'a> {
         let held_already = count.outcome == Some(QuestionOutcome::Unaffected);
         // During a rolling restart, the count gives no reason yet.
         let is_unwritten = count.reason == Some(Reason::NoUpdate) || spec.goal == Goal::Updates(Vec::new());
-        // After a cut that does not partition the cluster, tracking never ends.
+        // After a slowdown, or a cut that does not partition the cluster, tracking never ends.
         let is_endless = spec.earliest_end == Instant::NEVER;
         !held_already && !is_unwritten && !is_endless
     }

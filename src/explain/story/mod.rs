@@ -26,7 +26,7 @@ pub use report::{
     StoryResult, Takeover,
 };
 
-use super::action::spec::{QuestionSpec, is_about_network};
+use super::action::spec::{QuestionSpec, is_about_delivery};
 use super::check::store;
 use super::model::sides::Sides;
 use super::output::{Lookup, QuestionAction, QuestionKind, RollingProgress, StoreWrite};
@@ -150,7 +150,7 @@ impl StoryWriter {
         if let Some(spec) = executed.spec() {
             self.joins.record_question(context.world, spec);
         }
-        if action.action.is_some_and(is_about_network)
+        if action.action.is_some_and(is_about_delivery)
             || matches!(executed.command, Command::Set(name, _) if name == "loss")
         {
             self.end_quiet_period();

@@ -1,13 +1,14 @@
-//! Measures how long the cluster goes without a false positive after a link is cut or packet loss begins.
+//! Measures how long the cluster goes without a false positive after a cut, a slowdown or packet loss begins.
 
 use super::action::ExecutedCommand;
 use super::{StoryContext, StoryResult};
+use crate::explain::output::QuestionAction;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::command::Command;
 use crate::sim::query::World;
 use crate::time::Instant;
 
-/// A period that begins with a network fault, and lasts as long as no live node is marked dead.
+/// A period that begins with a fault, and lasts as long as no live node is marked dead.
 #[derive(Clone)]
 pub(super) struct QuietPeriod {
     pub line: usize,
@@ -24,6 +25,7 @@ impl QuietPeriod {
         let world = context.world;
         let is_fault = match executed.command {
             Command::Cut(_) | Command::BlockUdp(_) => true,
+            Command::Slow(..) => executed.spec().is_some_and(|spec| spec.action == QuestionAction::Slow),
             Command::Set(name, _) if name == "loss" => world.settings().share("loss") > 0.0,
             _ => false,
         };

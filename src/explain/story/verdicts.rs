@@ -8,7 +8,7 @@
 
 use super::lines::Lines;
 use super::{StoryAction, StoryContext};
-use crate::explain::action::spec::{QuestionSpec, is_about_network, is_repair};
+use crate::explain::action::spec::{QuestionSpec, is_about_delivery, is_repair};
 use crate::explain::model::sides::Sides;
 use crate::explain::output::{QuestionAction as Action, RollingProgress};
 use crate::protocol::{Belief, NodeId, Note};
@@ -81,7 +81,7 @@ impl Verdicts {
         self.storm_end.take_if(|end| world.now() > *end);
         self.counts_all &= self.storm_end.is_some() && counts_every_verdict(world);
         // A storm keeps its line through other commands, because a new line would list the same victims again.
-        let is_new_cause = action.action.is_some_and(|action| action == Action::Set || is_about_network(action));
+        let is_new_cause = action.action.is_some_and(|action| action == Action::Set || is_about_delivery(action));
         if self.rolling.is_some() || is_new_cause && self.storm_end.is_none() {
             lines.close_false_deaths();
         }

@@ -15,12 +15,13 @@ const MAX_NODES: u32 = 250;
 /// In a larger cluster, no node has room to say whom it considers dead.
 const MAX_NODES_WITH_NAMES: u32 = 60;
 
-/// Returns the running peers that each node suspects or considers dead after a heal, join, restart or resume.
+/// Returns the running peers that each node suspects or considers dead after a repair, a join or a slowdown.
 pub(super) fn mistakes(spec: &QuestionSpec, world: &dyn World) -> Vec<Mistakes> {
+    use QuestionAction::{Heal, Join, Restart, Resume, Slow, SpeedUp};
     let peers = match (&spec.goal, spec.action) {
         _ if world.settings().nodes > MAX_NODES_WITH_NAMES => return Vec::new(),
-        (Goal::Members, QuestionAction::Heal | QuestionAction::Join) => world.nodes().collect(),
-        (Goal::Back(nodes), QuestionAction::Restart | QuestionAction::Resume) => nodes.clone(),
+        (Goal::Members, Heal | Join | Slow | SpeedUp) => world.nodes().collect(),
+        (Goal::Back(nodes), Restart | Resume) => nodes.clone(),
         _ => return Vec::new(),
     };
     let mistakes_of = |node| {

@@ -472,6 +472,7 @@ impl Question {
             is_unwritten: spread::is_unwritten(&spec.goal, world),
             version: spread::shared_version(&spec.goal, world),
             newcomer: spec.newcomer.map(|newcomer| newcomer.describe(world, sides.column())),
+            donors: spec.newcomer.map(|newcomer| spec.former_owners.donors(world, newcomer)).unwrap_or_default(),
             rumor: self.rumor.as_ref().map(|rumor| Box::new(rumor.describe(world, sides, id + RUMOR_ID_OFFSET))),
             ..question
         }

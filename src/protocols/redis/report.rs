@@ -9,8 +9,8 @@ use crate::report::Measure::{BelievedDead, DetectionTime, FalseAlarms, Messages,
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Mechanisms, MembershipChanges, Progress,
-    Reading, Reason, ReplyKind, Row, Schedule, Service, TradeOff, Unavailability, common,
+    Cap, Caption, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Mechanisms, MembershipChanges,
+    Progress, Reading, Reason, ReplyKind, Row, Schedule, Service, TradeOff, Unavailability, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -51,6 +51,11 @@ impl Reporter<Self> for Redis {
     fn mechanisms(&self, settings: &Settings) -> Mechanisms {
         let timeout = Duration::from_millis(self.config.timeout.into());
         Mechanisms { detector: Some(Detector::Timeout(timeout)), ..Mechanisms::new(settings) }
+    }
+
+    fn captions(&self) -> &'static [Caption] {
+        const CAPTIONS: &[Caption] = &[Caption::delivered("It was published as a message. No key was stored.")];
+        CAPTIONS
     }
 
     fn facts(&self, node: &Node) -> Vec<Fact> {

@@ -114,6 +114,8 @@ pub(crate) trait World: Cluster {
     fn loses_everything(&self) -> bool;
     /// Returns how long a message would wait in the longer of a node's two link queues.
     fn link_wait(&self, node: NodeId) -> Duration;
+    /// Returns whether a `slow` command makes a node take longer per message than the rest.
+    fn is_slow(&self, node: NodeId) -> bool;
     /// Returns up to `limit` connections whose messages are waiting because of a blocked link.
     fn stalls(&self, limit: usize) -> Vec<Stall>;
     /// Returns whether a message that satisfies `counts(sender, receiver)` is scheduled to arrive.

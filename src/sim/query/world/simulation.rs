@@ -127,6 +127,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.udp_blocks()
     }
 
+    fn is_slow(&self, node: NodeId) -> bool {
+        self.machines.as_ref().is_some_and(|machines| machines.is_slow(node))
+    }
+
     fn link_wait(&self, node: NodeId) -> Duration {
         self.link_wait(node)
     }
