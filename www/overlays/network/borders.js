@@ -23,7 +23,7 @@ export function bordersOf(layout, sides, size) {
   const { countRoom, bounds } = layout;
   const line = lineBetween(layout, sides, countRoom && bounds ? { width: bounds.x, height: bounds.y } : size);
   if (layout.groupsSides) {
-    if (layout.bar) return betweenCells(layout, sides);
+    if (layout.bar && !layout.barRows) return betweenCells(layout, sides);
     const isHalved = Math.abs(2 * sides.filter((side) => side === sides[0]).length - sides.length) <= 1;
     return line && (isHalved || !layout.track) ? [line] : aroundStretches(layout, sides);
   }

@@ -57,7 +57,7 @@ export function cellsOf({ x, y }, sides) {
  * @param {number[]} sides
  */
 export function areSidesTogether(layout, sides) {
-  if (!layout.bar) return areStretches(clockwise(layout), sides);
+  if (!layout.bar || layout.barRows) return areStretches(clockwise(layout), sides);
   const { cells } = cellsOf(layout, sides);
   /** @type {(column: number, row: number, side: number) => void} */
   const erase = (column, row, side) => {
