@@ -27,6 +27,7 @@ const NAMES = [
   [/^rolling /, 'rollingRestart'],
   [/^freeze /, 'pauseNode'],
   [/^thaw /, 'resumeNode'],
+  [/^slow /, 'slowDown'],
   [/^anti-entropy /, 'antiEntropy'],
   [/^add-node /, 'addNode'],
   [/^drop /, 'drop'],

@@ -4,7 +4,7 @@
  */
 import { say } from '../ui/dom.js';
 import { isZoomed } from '../ui/zoom.js';
-import { nodeName, presence, words } from '../words/words.js';
+import { presence, words } from '../words/words.js';
 import { fullRadius } from './layout/boxes.js';
 import { isShown } from './layout/placed.js';
 import { neighbourTowards } from './picking.js';
@@ -26,11 +26,9 @@ export class Handles {
   #buttons = [];
   /** @type {Layout | null} */
   #layout = null;
-  /** @type {Run | null} */
-  #run = null;
   #onFocus;
-  /** @type {(node: number) => string[]} */
-  #details = () => [];
+  /** @type {((node: number) => string) | null} */
+  #describe = null;
   /** The node whose turn to be renamed came last. */
   #lastRenamed = 0;
 
@@ -42,7 +40,7 @@ export class Handles {
     host.addEventListener('focusin', ({ target }) => {
       // A screen reader can focus any node, even one whose name is out of date.
       this.#aim(nodeOf(target));
-      if (this.#run) this.#say(this.#buttonOf(nodeOf(target)), this.#run);
+      this.#say(this.#buttonOf(nodeOf(target)));
       this.#onFocus(nodeOf(target));
     });
     host.addEventListener('mousedown', (event) => event.preventDefault()); // a click must not leave the space key here
@@ -68,20 +66,19 @@ export class Handles {
   /**
    * Updates the names, and returns whether some are still out of date.
    * @param {Run} run
-   * @param {(node: number) => string[]} details What is attached to a node.
+   * @param {(node: number) => string} describe Returns a node's name.
    * @param {boolean} isBusy Whether to rename only the urgent nodes and one other. A flood of new names makes a screen
    *   reader drop captions.
    */
-  name(run, details, isBusy) {
-    this.#details = details;
-    this.#run = run;
+  name(run, describe, isBusy) {
+    this.#describe = describe;
     const outdated = [];
     for (const button of this.#buttons) {
-      if (!isBusy || isUrgent(button, run)) this.#say(button, run);
-      else if (button.textContent !== this.#nameOf(nodeOf(button), run)) outdated.push(button);
+      if (!isBusy || isUrgent(button, run)) this.#say(button);
+      else if (button.textContent !== describe(nodeOf(button))) outdated.push(button);
     }
     const next = outdated.find((button) => nodeOf(button) > this.#lastRenamed) ?? outdated[0];
-    this.#say(next, run);
+    this.#say(next);
     this.#lastRenamed = nodeOf(next);
     return outdated.length > 1;
   }
@@ -91,18 +88,9 @@ export class Handles {
     this.#buttonOf(this.current)?.focus({ preventScroll: true });
   }
 
-  /** @param {HTMLButtonElement | undefined} button @param {Run} run */
-  #say(button, run) {
-    if (button) say(button, this.#nameOf(nodeOf(button), run));
-  }
-
-  /**
-   * @param {number} node
-   * @param {Run} run
-   */
-  #nameOf(node, run) {
-    const name = nodeName(run.shown, node, run.tables.find((table) => table.node === node), run.names[node - 1]);
-    return [name, ...this.#details(node)].join(', ');
+  /** @param {HTMLButtonElement | undefined} button */
+  #say(button) {
+    if (button && this.#describe) say(button, this.#describe(nodeOf(button)));
   }
 
   /** @param {number} node */
@@ -134,7 +122,7 @@ export class Handles {
     event.stopPropagation();
     this.#aim(neighbourTowards(this.#layout, this.current, ...step));
     const button = this.#buttonOf(this.current);
-    if (this.#run) this.#say(button, this.#run);
+    this.#say(button);
     button?.focus({ preventScroll: !isZoomed() });
     this.#onFocus(this.current);
   }

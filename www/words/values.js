@@ -58,7 +58,7 @@ const OWN = new Set([...Object.values(NEWS), ...Object.values(VALUES)].flatMap((
  */
 export function quoteIn(language) {
   const [open, close] = MARKS[language];
-  return (value) => (value && !OWN.has(value) ? `${open}${value}${close}` : (value ?? ''));
+  return (value) => (value && !OWN.has(value.replace(/\d+$/, '')) ? `${open}${value}${close}` : (value ?? ''));
 }
 
 /** @param {string} text */

@@ -185,15 +185,17 @@ export function stateWord(state, anyUpdate) {
  * What a screen reader says about one node.
  * @param {Frame} frame @param {number} node @param {NodeView | undefined} view  Given while tables are printed.
  * @param {string} [name]  From an edge list.
+ * @param {boolean} [showsUpdate]  False while the stage has another subject.
  */
-export function nodeName(frame, node, view, name = '') {
+export function nodeName(frame, node, view, name = '', showsUpdate = true) {
   const state = frame.state[node - 1];
   const parts = [words.node(node), name, presence(state)].filter(Boolean);
   const estimate = frame.estimates[node - 1];
   if (Number.isFinite(estimate)) parts.push(words.estimates.estimate(estimateText(estimate, frame.true_value)));
   if (frame.estimates.length > 0) return parts.join(', ');
-  if (frame.updates > 0 && !(state & NODE.ABSENT)) parts.push(knowledge(state));
+  if (showsUpdate && frame.updates > 0 && !(state & NODE.ABSENT)) parts.push(knowledge(state));
   if (frame.believes) parts.push(...standing(frame, node - 1));
+  if (!showsUpdate) return parts.join(', ');
   if (view) parts.push(...contents(view));
   const teller = tellerOf(frame, node);
   if (teller) parts.push(words.about.heardFrom(teller));

@@ -35,9 +35,9 @@ test('every released name in ?hide= hides its part', async ({ page }) => {
   await page.keyboard.press('s');
   await page.locator('#views-tab-log').click();
   for (const selector of Object.values(parts)) await expect(page.locator(selector)).toBeVisible();
-  const tabs = page.locator('#views-tab-costs, #views-tab-colors, #views-tab-actions');
-  await expect(tabs).toHaveCount(3);
-  await openRun(page, 'nodes 4', '?hide=cost,legend,actions');
+  const tabs = page.locator('#views-tab-costs, #views-tab-colors');
+  await expect(tabs).toHaveCount(2);
+  await openRun(page, 'nodes 4', '?hide=cost,legend');
   await expect(page.locator('#views-tab-log')).toBeAttached();
   await expect(tabs).toHaveCount(0);
   await openRun(page, 'nodes 4', `?hide=${Object.keys(parts)}`);

@@ -25,6 +25,7 @@ const VERBS = {
   partition: ['partition', 'cut', 'isolate', 'heal', 'block-udp'],
   rollingRestart: ['rolling'],
   pauseNode: ['freeze', 'thaw'],
+  slowDown: ['slow'],
   addNode: ['add-node', 'join', 'meet', 'leave', 'decommission'],
   drop: ['drop'],
   put: ['put'],
@@ -89,7 +90,7 @@ const PANELS = {
   'rolling restart': () => opening('rollingRestart', '.rolling-menu[open] button:not(.primary)'),
   'sheet of a live node': () => inspectorButtons(1),
   'sheet of a dead node': () => inspectorButtons(2),
-  'Actions tab': () => workbenchTab('.action-list button', '#views-tab-actions'),
+  'More in the workbench': () => workbenchTab('#more button[data-action]', '#views-tab-cluster'),
   settings: () => workbenchTab('.stepper:has([id^=set-]) button:last-child', '#views-tab-cluster'),
 };
 

@@ -110,6 +110,7 @@ export function remoteActions(app, column) {
         },
       },
       storyLine: { act: (_, line, at) => session.pauseFor(() => goToLine(line, at)) },
+      bar: { act: (_, at) => session.pauseFor(() => gate.now('seek', at)) },
       earlier: {
         keys: ['Backspace'],
         can() {

@@ -1,9 +1,10 @@
-/** Where traffic is the lesson: the links' queues, a rolling restart, and the same figure from two runs. */
+/** Where traffic is the lesson: queues, slow nodes, a rolling restart, and the same figure from two runs. */
 import { EarlierFigure } from './earlier-figure.js';
 import { drawQueues, drawRollingRestart } from './marks.js';
 import { openMenu } from './menu.js';
 import { QueueCurveReader } from './queue-curve.js';
 import { offersRollingRestart, ROLLING_ACTIONS } from './rolling.js';
+import { drawSlowNodes, SLOWDOWN_ACTIONS } from './slowdown.js';
 
 /** A narrower window has no room for another button, so Rolling restart is under More. */
 const MIN_DECK_WINDOW_PX = 1200;
@@ -18,9 +19,10 @@ export default (app) => {
     app.view.earlierFigure = app.beside ? undefined : earlier.update(app);
   }
   return {
-    stage: { above: [drawQueues, drawRollingRestart] },
+    stage: { above: [drawQueues, drawRollingRestart, drawSlowNodes] },
     actions: {
       ...ROLLING_ACTIONS,
+      ...SLOWDOWN_ACTIONS,
       rollingRestart: {
         needs: 'picture',
         gives: 'rolling',

@@ -17,6 +17,7 @@ const GROUPS = {
     'back',
     'stepEvent',
     'backEvent',
+    'skip',
     'start',
     'end',
     'slower',

@@ -20,6 +20,7 @@ export const BOXES = [
   ['partition', 'oneWay', 'blockUdp'],
   ['rollingRestart'],
   ['pauseNode', 'resumeNode'],
+  ['slowDown'],
   ['addNode', 'join', 'leave'],
   ['drop'],
   ['deed', 'own2', 'own3', 'own4'],

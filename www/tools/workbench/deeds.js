@@ -1,5 +1,5 @@
 /** What can be done to the cluster from within the workbench alone, and the protocol's own commands. */
-import { deedOf } from '../../actions/cluster.js';
+import { deedOf, moreInWorkbench } from '../../actions/cluster.js';
 import { otherDeeds, OWN } from '../../actions/permission.js';
 import { servicesOf } from '../../actions/services.js';
 import { available, replicasOf } from '../../actions/targets.js';
@@ -107,6 +107,7 @@ export const DEEDS = {
   killTenth: {
     keys: ['d'],
     gives: 'kill 10%',
+    place: moreInWorkbench,
     can: ({ run }) => run.shown.up > 0,
     act: (app) => app.command('kill 10%', words.did.killedTenth),
   },

@@ -19,6 +19,8 @@ export const loadActions = {
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/load.js').load>} */
 export const load = {
+  slow: 'langsam',
+  waiting: (/** @type {number} */ messages) => `${count(messages)} im Eingang`,
   hub: {
     invitation: 'Alle fragen den Master nach Neuem. Gib ein Update ein oder schalte ihn aus.',
     labels: ['Anfragen pro Sekunde am Master', 'Anfragen/s am Master'],

@@ -3,7 +3,7 @@ import { numbersIn } from '../numbers.js';
 
 /** @import { QuestionLink } from '../../engine/generated.js' */
 
-const { count } = numbersIn('de-DE');
+const { count, decimal } = numbersIn('de-DE');
 
 const linkName = (/** @type {QuestionLink} */ { ends: [a, b], is_one_way: isOneWay }) =>
   isOneWay ? `die Verbindung von ${a} nach ${b}` : `Verbindung ${a}–${b}`;
@@ -46,6 +46,7 @@ export const newcomer = {
   blockedBy: (node) => `Der Ring ändert sich erst, wenn Knoten ${node} zurück ist.`,
   serves: (share) => `Er bedient jetzt ${percent(share)} des Rings.`,
   share: (share) => [`${percent(share)} des`, 'Rings'],
+  gave: (share) => ['gab', `${decimal(100 * share, 1)}\u00a0%`],
   notAdded: 'Kein Knoten kam dazu: Es fehlte ein aktiver Kontakt.',
 };
 

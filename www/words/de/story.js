@@ -101,6 +101,7 @@ export const storyLines = {
     forcedFailover: (a) => `Erzwungenes Failover ${place(a)}`,
     takeover: (a) => `Übernahme ohne Wahl ${place(a)}`,
     repair: (_action) => 'Reparatur gestartet',
+    'speed-up': (a) => `${named(a.nodes)} wieder beschleunigt`,
   },
   cutLink: (link) => `Verbindung ${link} getrennt`,
   restoredLink: (link) => `Verbindung ${link} wiederhergestellt`,

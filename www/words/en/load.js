@@ -16,6 +16,8 @@ export const loadActions = {
 };
 
 export const load = {
+  slow: 'slow',
+  waiting: (/** @type {number} */ messages) => `${count(messages)} in its inbox`,
   hub: {
     invitation: 'Every node asks the master for news. Inject an update, or kill the master.',
     /** From the full wording to the shortest. */

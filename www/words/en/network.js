@@ -3,7 +3,7 @@ import { numbersIn } from '../numbers.js';
 
 /** @import { QuestionGapKind, QuestionLink, UnusedLink } from '../../engine/generated.js' */
 
-const { count } = numbersIn('en-US');
+const { count, decimal } = numbersIn('en-US');
 
 const linkName = (/** @type {QuestionLink} */ { ends: [a, b], is_one_way: isOneWay }) =>
   isOneWay ? `the link from node ${a} to node ${b}` : `link ${a}–${b}`;
@@ -50,6 +50,7 @@ export const newcomer = {
   serves: (/** @type {number} */ share) => `It now serves ${percent(share)} of the ring.`,
   /** The two lines of text in the new node's circle. */
   share: (/** @type {number} */ share) => [`${percent(share)} of`, 'the ring'],
+  gave: (/** @type {number} */ share) => ['gave', `${decimal(100 * share, 1)}%`],
   notAdded: 'No node was added: it had no live contact.',
 };
 

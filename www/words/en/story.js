@@ -76,7 +76,8 @@ export const storyLines = {
 
   /**
    * @type {Record<
-   *   Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut'> | 'forcedFailover' | 'takeover' | 'joined',
+   *   Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut' | 'slow'>
+   *     | 'forcedFailover' | 'takeover' | 'joined',
    *   (action: ActionFacts) => string
    * >}
    */
@@ -103,6 +104,7 @@ export const storyLines = {
     forcedFailover: (a) => `Told ${target(a)} to force a failover`,
     takeover: (a) => `Told ${target(a)} to take over without a vote`,
     repair: (_action) => 'Started a repair',
+    'speed-up': (a) => `Ended the slowdown of ${target(a)}`,
   },
   cutLink: (/** @type {string} */ link) => `Cut link ${link}`,
   restoredLink: (/** @type {string} */ link) => `Restored link ${link}`,
@@ -123,7 +125,7 @@ export const storyLines = {
       by(members, 'it is running and stays a member', 'they are running and stay members'),
   },
   missing: (/** @type {Nodes} */ nodes) => `${named(nodes)} ${by(nodes.size, 'does', 'do')} not exist`,
-  /** @type {Record<string, (action: ActionFacts) => string>} By the kind of command. These raise no question. */
+  /** @type {Record<string, (action: ActionFacts) => string>} By the kind of command. */
   commands: {
     drop: (a) => `Dropped the ${a.value || 'message'} from ${a.nodes.ids} to ${a.peers.ids}`,
     delay: (a) => `Latency from ${named(a.nodes)} to ${named(a.peers)} set to ${a.value}`,

@@ -19,6 +19,8 @@ export const loadActions = {
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/load.js').load>} */
 export const load = {
+  slow: 'lento',
+  waiting: (/** @type {number} */ messages) => `${count(messages)} en cola`,
   hub: {
     invitation: 'Cada nodo pide novedades al maestro. Cuenta algo nuevo o apaga el maestro.',
     labels: ['peticiones por segundo al maestro', 'peticiones/s al maestro'],

@@ -3,7 +3,7 @@ import { numbersIn } from '../numbers.js';
 
 /** @import { QuestionLink } from '../../engine/generated.js' */
 
-const { count } = numbersIn('es-ES');
+const { count, decimal } = numbersIn('es-ES');
 
 const linkName = (/** @type {QuestionLink} */ { ends: [a, b], is_one_way: isOneWay }) =>
   isOneWay ? `el enlace del nodo ${a} al ${b}` : `el enlace ${a}–${b}`;
@@ -47,6 +47,7 @@ export const newcomer = {
   serves: (share) =>
     `Ya atiende ${share < 0.01 ? 'menos del 1' : `el ${count(Math.round(100 * share))}`}\u00a0% del anillo.`,
   share: (share) => [`${percent(share)} del`, 'anillo'],
+  gave: (share) => ['cedió', `${decimal(100 * share, 1)}\u00a0%`],
   notAdded: 'No se añadió el nodo: no tenía un contacto activo.',
 };
 

@@ -279,6 +279,7 @@ export default {
   'Select at most # nodes, not #.': 'Selecciona como máximo # nodos, no #.',
   'Select the nodes whose messages to show.': 'Selecciona los nodos cuyos mensajes quieres ver.',
   'This run has no report “#”. Choose one of: #.': 'Esta ejecución no tiene el informe «#». Elige entre: #.',
+  'It was published as a message. No key was stored.': 'Se publicó como mensaje. No se guardó ninguna clave.',
   'Only this datacenter’s servers store it. Other nodes must ask.':
     'Solo lo guardan los servidores del centro. Los demás preguntan.',
   Sent: 'Enviados',

@@ -115,6 +115,7 @@ export const storyLines = {
     forcedFailover: (a) => `Failover forzado ${place(a)}`,
     takeover: (a) => `Relevo sin votación ${place(a)}`,
     repair: (_action) => 'Reparación iniciada',
+    'speed-up': (a) => `Fin de la demora en ${withArticle(a.nodes)}`,
   },
   cutLink: (link) => `Enlace ${link} cortado`,
   restoredLink: (link) => `Enlace ${link} restablecido`,
