@@ -10,8 +10,8 @@ use gossip_workshop::time::{Instant, parse_duration};
 /// One scenario per paragraph. A paragraph's first line has the expected digest and the simulated seconds to run.
 const GOLDEN: &str = include_str!("../snapshots/golden.txt");
 
-fn cases() -> impl Iterator<Item = (&'static str, u64, &'static str)> {
-    GOLDEN.split("\n\n").map(|paragraph| {
+fn cases(runs: &str) -> impl Iterator<Item = (&str, u64, &str)> {
+    runs.split("\n\n").map(|paragraph| {
         let (head, text) = paragraph.trim().split_once('\n').expect("a head and a scenario");
         let (digest, seconds) = head.split_once(' ').expect("a digest and a number of seconds");
         (digest, seconds.parse().expect("whole seconds"), text)
@@ -25,9 +25,9 @@ fn digest_after(seconds: u64, text: &str) -> String {
     format!("{:016x}", run.digest())
 }
 
-#[test]
-fn golden_digests_hold() {
-    let found: Vec<_> = cases().map(|(digest, seconds, text)| (digest, digest_after(seconds, text), text)).collect();
+fn assert_digests_hold(runs: &str) {
+    let found: Vec<_> =
+        cases(runs).map(|(digest, seconds, text)| (digest, digest_after(seconds, text), text)).collect();
     let changed = found.iter().filter(|(expected, found, _)| expected != found);
     let report: Vec<_> = changed.map(|(expected, found, text)| format!("{expected} is now {found}:\n{text}")).collect();
     assert!(report.is_empty(), "{}", report.join("\n\n"));
@@ -35,9 +35,21 @@ fn golden_digests_hold() {
 }
 
 #[test]
+fn golden_digests_hold() {
+    assert_digests_hold(GOLDEN);
+}
+
+/// Each node holds its module's functions, objects and generators, whose IDs and variables are part of the digest.
+#[test]
+#[cfg(feature = "python")]
+fn a_run_with_each_python_module_keeps_the_digest_of_release_0_2_13() {
+    assert_digests_hold(include_str!("../fixtures/released/505d77e/python-modules.txt"));
+}
+
+#[test]
 #[ignore = "slow"]
 fn seeking_back_and_forth_ends_in_the_same_run() {
-    for (digest, seconds, text) in cases() {
+    for (digest, seconds, text) in cases(GOLDEN) {
         let setup = scenario::read(text).expect(text);
         let mut run = registry::BUILTIN.begin(&setup).expect("a golden scenario runs");
         let end = Instant::from_micros(seconds * 1_000_000);
@@ -52,7 +64,7 @@ fn seeking_back_and_forth_ends_in_the_same_run() {
 #[test]
 #[ignore = "slow"]
 fn advancing_in_small_steps_gives_the_same_digest() {
-    for (digest, seconds, text) in cases() {
+    for (digest, seconds, text) in cases(GOLDEN) {
         let setup = scenario::read(text).expect(text);
         let mut run = registry::BUILTIN.begin(&setup).expect("a golden scenario runs");
         let end = Instant::from_micros(seconds * 1_000_000);
