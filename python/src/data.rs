@@ -1,9 +1,10 @@
 //! Immutable data that nodes exchange in messages.
 
+use crate::hash::{self, Container};
 use crate::run::{bytes_repr, float_repr, string_repr};
-use crate::value::{Mixer, short_name};
+use crate::value::short_name;
+use std::convert::Infallible;
 use std::fmt::{self, Write};
-use std::hash::Hasher;
 use std::rc::Rc;
 
 /// The prefix of the string that marks a tuple as an encoded class instance. That string is the tuple's first item.
@@ -52,7 +53,17 @@ impl Data {
     }
 
     /// Returns the size of this data in bytes, as JSON without whitespace.
+    #[inline]
     pub fn bytes(&self) -> u32 {
+        match self {
+            Self::Int(number) => digits(*number),
+            Self::Text(text) => text.len() as u32 + 2,
+            _ => self.other_bytes(),
+        }
+    }
+
+    #[inline(never)]
+    fn other_bytes(&self) -> u32 {
         if let Some(("bytes", Self::Text(bytes), [])) = self.as_instance() {
             return bytes.chars().count() as u32 + 2;
         }
@@ -63,14 +74,13 @@ impl Data {
         match self {
             Self::None | Self::Bool(true) => 4,
             Self::Bool(false) => 5,
-            Self::Int(number) => digits(*number),
+            Self::Int(_) | Self::Text(_) => self.bytes(),
             Self::Float(number) => {
                 let mut length = Length(0);
                 // Writing to a `Length` cannot fail.
                 let _ = write!(length, "{number}");
                 length.0
             }
-            Self::Text(text) => text.len() as u32 + 2,
             Self::Tuple(parts) | Self::List(parts) | Self::Set(parts) => inside(parts),
             Self::Dict(entries) => {
                 let entry = |(key, value): &(Self, Self)| {
@@ -85,39 +95,28 @@ impl Data {
 
     /// Returns a 32-bit hash that is the same for equal data. The order of dict and set entries does not affect it.
     pub fn checksum(&self) -> u32 {
-        (self.mixed() >> 32) as u32
+        hash::checksum(self.mixed())
     }
 
-    fn mixed(&self) -> u64 {
+    pub(crate) fn mixed(&self) -> u64 {
         if let Some(contents) = self.contents() {
             return contents.mixed();
         }
-        let mix = |kind: u64, word: u64| {
-            let mut mixer = Mixer::default();
-            mixer.write_u64(kind);
-            mixer.write_u64(word);
-            mixer.finish()
-        };
-        let row = |parts: &[Self]| parts.iter().fold(7, |sum, part| mix(sum, part.mixed()));
-        match self {
-            Self::None => 1,
-            // Equal numbers hash alike, whatever their type.
-            Self::Bool(truth) => mix(2, f64::from(u8::from(*truth)).to_bits()),
-            Self::Int(number) => mix(2, (*number as f64).to_bits()),
-            Self::Float(number) => mix(2, if *number == 0.0 { 0 } else { number.to_bits() }),
-            Self::Text(text) => {
-                let mut mixer = Mixer::default();
-                mixer.write(text.as_bytes());
-                mix(3, mixer.finish())
-            }
-            Self::Tuple(parts) => mix(4, row(parts)),
-            Self::List(parts) => mix(5, row(parts)),
-            Self::Set(parts) => mix(6, parts.iter().fold(0, |sum, part| sum.wrapping_add(part.mixed()))),
+        let all = |kind: Container, parts: &[Self]| kind.hash::<Infallible>(parts.iter().map(|part| Ok(part.mixed())));
+        let Ok(hash) = match self {
+            Self::None => Ok(1),
+            Self::Bool(truth) => Ok(hash::of_number(f64::from(u8::from(*truth)))),
+            Self::Int(number) => Ok(hash::of_number(*number as f64)),
+            Self::Float(number) => Ok(hash::of_number(*number)),
+            Self::Text(text) => Ok(hash::of_text(text)),
+            Self::Tuple(parts) => all(Container::Tuple, parts),
+            Self::List(parts) => all(Container::List, parts),
+            Self::Set(parts) => all(Container::Set, parts),
             Self::Dict(entries) => {
-                let entry = |(key, value): &(Self, Self)| mix(key.mixed(), value.mixed());
-                mix(8, entries.iter().map(entry).fold(0, u64::wrapping_add))
+                Container::Dict.hash(entries.iter().map(|(key, value)| Ok(hash::mix(key.mixed(), value.mixed()))))
             }
-        }
+        };
+        hash
     }
 
     /// Calls `each` for every string key and its integer value, in dicts and pairs at any depth. A tuple or list value
@@ -128,6 +127,7 @@ impl Data {
         }
         let pair = |key: &Self, value: &Self, each: &mut dyn FnMut(&str, i64)| match (key, value.primitive()) {
             (Self::Text(key), Self::Int(number)) => each(key, *number),
+            (_, Self::Int(_)) => {}
             (Self::Text(key), Self::Tuple(parts) | Self::List(parts)) => match parts.first() {
                 Some(Self::Int(number)) => each(key, *number),
                 _ => value.numbers(each),

@@ -1,6 +1,7 @@
 //! Copies values out of a node's memory as [`Data`].
 
 use crate::data::INSTANCE_TAG;
+use crate::hash::{self, Container};
 use crate::run::{Part, Source};
 use crate::stdlib::Library;
 use crate::value::{Dict, Instance, Key, MAX_DATA_DEPTH, Object, Value, same};
@@ -34,19 +35,62 @@ pub(crate) struct Export<'a> {
 }
 
 impl Export<'_> {
-    pub fn copy(&mut self, value: &Value, depth: u32) -> Result<Data, NoCopy> {
+    /// Counts `value`, but not its items, against the limits on size and depth.
+    #[inline]
+    fn admit(&mut self, value: &Value, depth: u32) -> Result<(), NoCopy> {
         if depth > MAX_DATA_DEPTH {
             return Err(NoCopy::TooDeep);
         }
         self.left = self.left.checked_sub(value.weight()).ok_or(NoCopy::TooLong)?;
+        Ok(())
+    }
+
+    /// Returns the hash of `value`'s [copy](Self::copy), under the same limits. Plain data is hashed in place.
+    #[inline(always)]
+    pub fn hash(&mut self, value: &Value, depth: u32) -> Result<u64, NoCopy> {
+        match value {
+            Value::Int(number) => self.admit(value, depth).map(|()| hash::of_number(*number as f64)),
+            Value::Text(text) if is_plain(text) => self.admit(value, depth).map(|()| hash::of_text(text)),
+            _ => self.hash_other(value, depth),
+        }
+    }
+
+    #[inline(never)]
+    fn hash_other(&mut self, value: &Value, depth: u32) -> Result<u64, NoCopy> {
+        let memory = self.memory;
+        let (kind, items) =
+            match (value, memory.object(value)) {
+                (Value::Tuple(tuple), _) => (Container::Tuple, &tuple.values),
+                (_, Some(Object::List(values))) => (Container::List, values),
+                (_, Some(Object::Dict(entries))) => {
+                    self.admit(value, depth)?;
+                    return Container::Dict.hash(entries.iter().map(|(key, value)| {
+                        Ok(hash::mix(self.hash(&key.0, depth + 1)?, self.hash(value, depth + 1)?))
+                    }));
+                }
+                _ => return self.copy_other(value, depth).map(|copy| copy.mixed()),
+            };
+        self.admit(value, depth)?;
+        kind.hash(items.iter().map(|item| self.hash(item, depth + 1)))
+    }
+
+    #[inline(always)]
+    pub fn copy(&mut self, value: &Value, depth: u32) -> Result<Data, NoCopy> {
+        match value {
+            Value::Int(number) => self.admit(value, depth).map(|()| Data::Int(*number)),
+            Value::Text(text) if is_plain(text) => self.admit(value, depth).map(|()| Data::Text(text.clone())),
+            _ => self.copy_other(value, depth),
+        }
+    }
+
+    #[inline(never)]
+    fn copy_other(&mut self, value: &Value, depth: u32) -> Result<Data, NoCopy> {
+        self.admit(value, depth)?;
         let memory = self.memory;
         Ok(match value {
             Value::None => Data::None,
             Value::Bool(truth) => Data::Bool(*truth),
-            Value::Int(number) => Data::Int(*number),
             Value::Float(number) => Data::Float(*number),
-            // Reject strings that imitate an instance tag, which could smuggle bytes past the message size count.
-            Value::Text(text) if !text.starts_with(INSTANCE_TAG) => Data::Text(text.clone()),
             Value::Bytes(bytes) => Data::Tuple([tag("bytes"), Data::Text(bytes.clone())].into()),
             Value::Tuple(tuple) => Data::Tuple(self.all(&mut tuple.values.iter().cloned(), depth)?),
             Value::Keyed(pair) => self.copy(&pair[1], depth)?,
@@ -118,6 +162,12 @@ impl Export<'_> {
         }
         Ok(Data::Tuple(parts.into()))
     }
+}
+
+/// Whether a string can be copied. One that imitates an instance tag could smuggle bytes past the message size count.
+#[inline]
+fn is_plain(text: &str) -> bool {
+    !text.starts_with(INSTANCE_TAG)
 }
 
 fn tag(class: &str) -> Data {

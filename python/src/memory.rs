@@ -77,7 +77,8 @@ impl Memory {
     /// Collects garbage. Call this only between calls, because a running program also holds references on the stack.
     pub(crate) fn collect_garbage(&mut self) {
         let old = std::mem::take(&mut self.heap).into_iter().map(Some).collect::<Vec<_>>();
-        let mut collector = Collector { moved: vec![0; old.len()], old, kept: Vec::new() };
+        // The heap will grow to about the same length again before the next collection.
+        let mut collector = Collector { moved: vec![0; old.len()], kept: Vec::with_capacity(old.len()), old };
         self.globals.iter_mut().for_each(|value| collector.value(value));
         collector.value(&mut self.state);
         let mut at = 0;

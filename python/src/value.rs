@@ -2,6 +2,7 @@
 //!
 //! Only tuples nest by ownership, and their depth is limited, so dropping a value cannot overflow the stack.
 
+use crate::hash::KeyHasher;
 use crate::run::{Iter, Part, Range};
 use indexmap::{Equivalent, IndexMap};
 use std::hash::{BuildHasherDefault, Hash, Hasher};
@@ -100,7 +101,7 @@ pub(crate) fn short_name(name: &str) -> &str {
 /// A Python dict, which keeps its keys in insertion order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dict {
-    pub entries: IndexMap<Key, Value, BuildHasherDefault<Mixer>>,
+    pub entries: IndexMap<Key, Value, BuildHasherDefault<KeyHasher>>,
     /// The default factory of a `defaultdict`; unset for a plain dict.
     pub missing: Value,
 }
@@ -140,6 +141,40 @@ impl Equivalent<Key> for Name<'_> {
     }
 }
 
+/// A borrowed key that needs no conversion; see [`Value::is_key`].
+pub(crate) struct PlainKey<'a>(pub &'a Value);
+
+impl Hash for PlainKey<'_> {
+    #[inline]
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match self.0 {
+            Value::Text(text) | Value::Bytes(text) => state.write(text.as_bytes()),
+            // Equal numbers hash alike, whatever their type: 1, 1.0 and True.
+            Value::Int(number) => state.write_u64((*number as f64).to_bits()),
+            value => hash_other_key(value, state),
+        }
+    }
+}
+
+#[inline(never)]
+fn hash_other_key(value: &Value, state: &mut impl Hasher) {
+    match (value, number(value)) {
+        (Value::Tuple(tuple), _) => tuple.values.iter().for_each(|value| PlainKey(value).hash(state)),
+        (_, Some(number)) => state.write_u64(if number == 0.0 { 0 } else { number.to_bits() }),
+        (Value::Function(code), _) => state.write_u64(1 + u64::from(*code)),
+        (Value::Builtin(place), _) => state.write_u64(1 << 20 | u64::from(*place)),
+        (Value::Object(place), _) => state.write_u64(1 << 32 | u64::from(*place)),
+        _ => state.write_u64(1 << 21),
+    }
+}
+
+impl Equivalent<Key> for PlainKey<'_> {
+    #[inline]
+    fn equivalent(&self, key: &Key) -> bool {
+        same(self.0, key.canonical())
+    }
+}
+
 impl From<&str> for Value {
     fn from(text: &str) -> Self {
         Self::Text(text.into())
@@ -147,7 +182,7 @@ impl From<&str> for Value {
 }
 
 impl Deref for Dict {
-    type Target = IndexMap<Key, Value, BuildHasherDefault<Mixer>>;
+    type Target = IndexMap<Key, Value, BuildHasherDefault<KeyHasher>>;
 
     fn deref(&self) -> &Self::Target {
         &self.entries
@@ -178,6 +213,8 @@ const MAX_TUPLE_VALUES: u32 = 10_000;
 pub struct Tuple {
     pub(crate) values: Vec<Value>,
     depth: u8,
+    /// Whether every value [is a key](Value::is_key).
+    is_key: bool,
     /// The size in values, including nested tuples. A tuple that appears twice counts twice.
     weight: u32,
 }
@@ -188,16 +225,18 @@ impl Tuple {
         let depth = |value: &Value| if let Value::Tuple(tuple) = value { tuple.depth + 1 } else { 0 };
         let depth = values.iter().map(depth).max().unwrap_or_default();
         let weight = values.iter().fold(1, |sum: u32, value| sum.saturating_add(value.weight()));
+        let is_key = values.iter().all(Value::is_key);
         (depth < MAX_TUPLE_DEPTH && weight < MAX_TUPLE_VALUES)
-            .then(|| Value::Tuple(Rc::new(Self { values, depth, weight })))
+            .then(|| Value::Tuple(Rc::new(Self { values, depth, is_key, weight })))
     }
 }
 
 impl Value {
     /// Returns the size for the memory limit, in values. A string counts one more for every 16 bytes.
+    #[inline]
     pub(crate) fn weight(&self) -> u32 {
-        match self {
-            Self::Keyed(pair) => pair[1].weight(),
+        let value = if let Self::Keyed(pair) = self { &pair[1] } else { self };
+        match value {
             Self::Text(text) | Self::Bytes(text) => 1 + (text.len() / 16) as u32,
             Self::Tuple(tuple) => tuple.weight,
             _ => 1,
@@ -209,10 +248,11 @@ impl Value {
     }
 
     /// Returns whether this value can be a key without conversion, because it refers to no heap object.
+    #[inline]
     pub(crate) fn is_key(&self) -> bool {
         match self {
             Self::Unset | Self::Object(_) | Self::Shared(_) => false,
-            Self::Tuple(tuple) => tuple.values.iter().all(Self::is_key),
+            Self::Tuple(tuple) => tuple.is_key,
             _ => true,
         }
     }
@@ -242,29 +282,27 @@ impl PartialEq for Key {
 impl Eq for Key {}
 
 impl Hash for Key {
+    #[inline]
     fn hash<H: Hasher>(&self, state: &mut H) {
-        match self.canonical() {
-            Value::Text(text) | Value::Bytes(text) => state.write(text.as_bytes()),
-            Value::Tuple(tuple) => tuple.values.iter().for_each(|value| Key(value.clone()).hash(state)),
-            value => match number(value) {
-                // Equal numbers hash alike, whatever their type: 1, 1.0 and True.
-                Some(number) => state.write_u64(if number == 0.0 { 0 } else { number.to_bits() }),
-                None => state.write_u64(match value {
-                    Value::Function(code) => 1 + u64::from(*code),
-                    Value::Builtin(place) => 1 << 20 | u64::from(*place),
-                    Value::Object(place) => 1 << 32 | u64::from(*place),
-                    _ => 1 << 21,
-                }),
-            },
-        }
+        PlainKey(self.canonical()).hash(state);
     }
 }
 
 /// Compares two values without running Python code. Heap objects are compared by address.
+#[inline]
 pub(crate) fn same(a: &Value, b: &Value) -> bool {
     match (a, b) {
         (Value::Int(a), Value::Int(b)) => a == b,
-        (Value::Text(a), Value::Text(b)) | (Value::Bytes(a), Value::Bytes(b)) => a == b,
+        // Copies of a string share their bytes, even on different nodes.
+        (Value::Text(a), Value::Text(b)) => Rc::ptr_eq(a, b) || a == b,
+        _ => same_other(a, b),
+    }
+}
+
+#[inline(never)]
+fn same_other(a: &Value, b: &Value) -> bool {
+    match (a, b) {
+        (Value::Bytes(a), Value::Bytes(b)) => a == b,
         (Value::Tuple(a), Value::Tuple(b)) => {
             Rc::ptr_eq(a, b)
                 || a.values.len() == b.values.len() && a.values.iter().zip(&b.values).all(|(a, b)| same(a, b))
@@ -300,29 +338,5 @@ pub(crate) fn whole(value: &Value) -> Option<i64> {
         Value::Int(number) => Some(*number),
         Value::Bool(truth) => Some(i64::from(*truth)),
         _ => None,
-    }
-}
-
-/// A fast hasher that gives the same result on every machine.
-#[derive(Default)]
-pub(crate) struct Mixer(u64);
-
-impl Hasher for Mixer {
-    fn write(&mut self, bytes: &[u8]) {
-        for chunk in bytes.chunks(8) {
-            let mut word = [0; 8];
-            word[..chunk.len()].copy_from_slice(chunk);
-            self.write_u64(u64::from_le_bytes(word) ^ (chunk.len() as u64) << 59);
-        }
-    }
-
-    fn write_u64(&mut self, word: u64) {
-        self.0 = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        self.0 ^= self.0 >> 32;
-    }
-
-    fn finish(&self) -> u64 {
-        // The hash table uses the lowest bits and the highest seven, so both ends must be well mixed.
-        self.0 ^ self.0 << 32
     }
 }

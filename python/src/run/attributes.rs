@@ -1,5 +1,6 @@
 //! Attributes: lookup, descriptors, bound methods and assignment.
 
+use super::call::recycle;
 use super::{Args, Outcome, Run};
 use crate::fault::did_you_mean;
 use crate::stdlib::{FIRST_CODE, ItemKind, advice};
@@ -26,6 +27,7 @@ impl Run<'_> {
                 return self.invoke(&member, object, args);
             }
         } else if let Some(result) = self.native_method(object, name, &args)? {
+            recycle(args.plain);
             return Ok(result);
         }
         let function = self.attribute(object, name)?;

@@ -4,7 +4,31 @@ use super::{Flow, Frame, Outcome, Run};
 use crate::stdlib::{FIRST_CODE, ItemKind};
 use crate::tree::Code;
 use crate::value::{Dict, Object, Value, short_name};
+use std::cell::RefCell;
 use std::rc::Rc;
+
+thread_local! {
+    /// Emptied argument lists and frames, which later calls reuse instead of allocating.
+    static SPARE_LISTS: RefCell<Vec<Vec<Value>>> = const { RefCell::new(Vec::new()) };
+}
+
+/// The largest capacity of a list that is kept for reuse, and the most lists that are kept.
+const MAX_SPARE: usize = 64;
+
+/// Returns an empty list for a call's arguments.
+pub(super) fn spare_list() -> Vec<Value> {
+    SPARE_LISTS.with_borrow_mut(Vec::pop).unwrap_or_default()
+}
+
+/// Keeps the allocation of a finished call's arguments or frame.
+pub(super) fn recycle(mut list: Vec<Value>) {
+    list.clear();
+    SPARE_LISTS.with_borrow_mut(|spare| {
+        if list.capacity() <= MAX_SPARE && spare.len() < MAX_SPARE {
+            spare.push(list);
+        }
+    });
+}
 
 /// The positional and keyword arguments of a call.
 #[derive(Clone, Default)]
@@ -15,7 +39,9 @@ pub(crate) struct Args {
 
 impl Args {
     pub fn of(values: &[&Value]) -> Self {
-        Self { plain: values.iter().map(|value| (*value).clone()).collect(), named: Vec::new() }
+        let mut plain = spare_list();
+        plain.extend(values.iter().map(|value| (*value).clone()));
+        Self { plain, named: Vec::new() }
     }
 
     /// Puts `receiver` before the other arguments.
@@ -75,7 +101,11 @@ impl Run<'_> {
 
     fn builtin(&mut self, id: u16, args: Args) -> Outcome<Value> {
         match self.library.item(id).native {
-            Some(native) if native.accepts(&args) => (native.run)(self, &args),
+            Some(native) if native.accepts(&args) => {
+                let result = (native.run)(self, &args);
+                recycle(args.plain);
+                result
+            }
             _ => self.call_item(id, args),
         }
     }
@@ -126,6 +156,7 @@ impl Run<'_> {
             return self.generator(position, frame, Vec::new());
         }
         let flow = self.within(position, &mut frame, |run, frame| run.block(&code.body, frame))?;
+        recycle(frame);
         Ok(if let Flow::Return(value) = flow { value } else { Value::None })
     }
 

@@ -2,14 +2,18 @@
 
 use super::{Outcome, Part, Run};
 use crate::tree::Comparison;
-use crate::value::{Key, Object, Value, number, numeric_order, same};
+use crate::value::{Object, PlainKey, Value, number, numeric_order, same};
 use std::cmp::Ordering;
 
 impl Run<'_> {
     #[inline]
     pub fn truth(&mut self, value: &Value) -> Outcome<bool> {
+        if let Value::Bool(truth) = value { Ok(*truth) } else { self.other_truth(value) }
+    }
+
+    #[inline(never)]
+    fn other_truth(&mut self, value: &Value) -> Outcome<bool> {
         Ok(match value {
-            Value::Bool(truth) => *truth,
             Value::Unset | Value::None => false,
             Value::Text(text) | Value::Bytes(text) => !text.is_empty(),
             Value::Tuple(tuple) => !tuple.values.is_empty(),
@@ -194,7 +198,11 @@ impl Run<'_> {
 
     /// Looks up `key` in a dict or a set.
     pub fn find_entry(&mut self, dict: &Value, key: &Value) -> Outcome<Option<Value>> {
-        let key: Key = self.key(key.clone())?;
+        if key.is_key() {
+            self.charge_steps(u64::from(key.weight() / 4))?;
+            return Ok(self.memory.entries(dict).and_then(|entries| entries.get(&PlainKey(key))).cloned());
+        }
+        let key = self.key(key.clone())?;
         Ok(self.memory.entries(dict).and_then(|entries| entries.get(&key)).cloned())
     }
 }

@@ -1,16 +1,23 @@
 //! Evaluates expressions.
 
+use super::call::spare_list;
 use super::{Args, Frame, Outcome, Run};
 use crate::tree::{Arguments, Comprehension, Expr, Shape, Trailer};
 use crate::value::{Dict, Object, Value};
+use std::rc::Rc;
 
 impl Run<'_> {
     pub fn expression(&mut self, expression: &Expr, frame: &mut Frame) -> Outcome<Value> {
         match expression {
-            Expr::Constant(value) => return Ok(value.clone()),
-            Expr::Name(place) => return self.read(*place, frame),
-            _ => {}
+            Expr::Constant(value) => Ok(value.clone()),
+            Expr::Name(place) => self.read(*place, frame),
+            _ => self.nested_expression(expression, frame),
         }
+    }
+
+    /// Evaluates an expression that has parts. It is separate so that a name or a constant needs no large stack frame.
+    #[inline(never)]
+    fn nested_expression(&mut self, expression: &Expr, frame: &mut Frame) -> Outcome<Value> {
         self.deeper()?;
         let value = match expression {
             Expr::Postfix(object, trailers) => self.postfix(object, trailers, frame),
@@ -74,6 +81,7 @@ impl Run<'_> {
         }
     }
 
+    #[inline(never)]
     fn collection(&mut self, expression: &Expr, frame: &mut Frame) -> Outcome<Value> {
         match expression {
             Expr::List(parts) => {
@@ -122,6 +130,11 @@ impl Run<'_> {
     /// Evaluates `parts` in order, unpacking starred ones.
     pub fn all(&mut self, parts: &[Expr], frame: &mut Frame) -> Outcome<Vec<Value>> {
         let mut values = Vec::with_capacity(parts.len());
+        self.evaluate_into(parts, frame, &mut values).map(|()| values)
+    }
+
+    #[inline]
+    fn evaluate_into(&mut self, parts: &[Expr], frame: &mut Frame, values: &mut Vec<Value>) -> Outcome<()> {
         for part in parts {
             if let Expr::Spread(list) = part {
                 let list = self.expression(list, frame)?;
@@ -130,7 +143,7 @@ impl Run<'_> {
                 values.push(self.expression(part, frame)?);
             }
         }
-        Ok(values)
+        Ok(())
     }
 
     #[inline(never)]
@@ -152,6 +165,7 @@ impl Run<'_> {
         Ok(value)
     }
 
+    #[inline(never)]
     fn function(&mut self, code: u16, defaults: &[Expr], frame: &mut Frame) -> Outcome<Value> {
         if defaults.is_empty() && self.code(code).shared.is_empty() {
             return Ok(Value::Function(code));
@@ -179,8 +193,16 @@ impl Run<'_> {
         Ok(variables)
     }
 
+    #[inline]
     pub fn arguments(&mut self, arguments: &Arguments, frame: &mut Frame) -> Outcome<Args> {
-        let plain = self.all(&arguments.plain, frame)?;
+        let mut plain = spare_list();
+        self.evaluate_into(&arguments.plain, frame, &mut plain)?;
+        let named = if arguments.named.is_empty() { Vec::new() } else { self.keywords(arguments, frame)? };
+        Ok(Args { plain, named })
+    }
+
+    #[inline(never)]
+    fn keywords(&mut self, arguments: &Arguments, frame: &mut Frame) -> Outcome<Vec<(Rc<str>, Value)>> {
         let mut named = Vec::with_capacity(arguments.named.len());
         for (name, value) in &arguments.named {
             let value = self.expression(value, frame)?;
@@ -201,7 +223,7 @@ impl Run<'_> {
                 return self.fail("TypeError", format!("got multiple values for keyword argument '{name}'"));
             }
         }
-        Ok(Args { plain, named })
+        Ok(named)
     }
 
     fn postfix(&mut self, object: &Expr, trailers: &[Trailer], frame: &mut Frame) -> Outcome<Value> {

@@ -4,7 +4,8 @@
 //! first equal object that was used as a key, and compared by that one's address.
 
 use super::{Outcome, Part, Run};
-use crate::value::{Key, Mixer, Object, Value, number, whole};
+use crate::hash::Mixer;
+use crate::value::{Key, Object, Value, number, whole};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -13,7 +14,12 @@ impl Run<'_> {
     #[inline]
     pub fn key(&mut self, value: Value) -> Outcome<Key> {
         self.charge_steps(u64::from(value.weight() / 4))?;
-        Ok(Key(if value.is_key() { value } else { Value::Keyed(Rc::new([self.canonical(&value)?, value])) }))
+        if value.is_key() { Ok(Key(value)) } else { self.object_key(value) }
+    }
+
+    #[inline(never)]
+    fn object_key(&mut self, value: Value) -> Outcome<Key> {
+        Ok(Key(Value::Keyed(Rc::new([self.canonical(&value)?, value]))))
     }
 
     fn canonical(&mut self, value: &Value) -> Outcome<Value> {

@@ -1,9 +1,9 @@
 //! Copies messages into and out of a node's memory, so that nodes share no mutable state.
 
 use super::{Args, Iter, Outcome, Run};
-use crate::Data;
 use crate::export::{Export, NoCopy, Purpose};
 use crate::value::{Dict, Object, Value};
+use crate::{Data, hash};
 
 /// The maximum size of a message, in values.
 const MAX_MESSAGE_VALUES: u32 = 20_000;
@@ -11,6 +11,16 @@ const MAX_MESSAGE_VALUES: u32 = 20_000;
 impl Run<'_> {
     /// Copies a value out of the interpreter's heap, so that it can be sent in a message.
     pub fn copy_out(&mut self, value: &Value) -> Outcome<Data> {
+        self.export(|export| export.copy(value, 0))
+    }
+
+    /// Implements `checksum(value)`, which accepts what a message can hold.
+    pub fn checksum(&mut self, value: &Value) -> Outcome<Value> {
+        self.export(|export| export.hash(value, 0)).map(|hash| Value::Int(hash::checksum(hash).into()))
+    }
+
+    /// Calls `read` under the limits of a message. Calls it again after running each iterator that it stops at.
+    fn export<T>(&mut self, read: impl Fn(&mut Export) -> Result<T, NoCopy>) -> Outcome<T> {
         loop {
             let mut export = Export {
                 memory: self.memory,
@@ -18,7 +28,7 @@ impl Run<'_> {
                 purpose: Purpose::Message,
                 left: MAX_MESSAGE_VALUES,
             };
-            let copy = export.copy(value, 0);
+            let copy = read(&mut export);
             self.charge_steps(u64::from(MAX_MESSAGE_VALUES - export.left) / 8)?;
             match copy {
                 Ok(data) => return Ok(data),
@@ -61,13 +71,22 @@ impl Run<'_> {
     }
 
     /// Copies data into the memory.
+    #[inline(always)]
     pub fn copy_in(&mut self, data: &Data) -> Outcome<Value> {
         match data {
+            Data::Int(number) => Ok(Value::Int(*number)),
+            Data::Text(text) => self.text(text.clone()),
+            _ => self.copy_other_in(data),
+        }
+    }
+
+    #[inline(never)]
+    fn copy_other_in(&mut self, data: &Data) -> Outcome<Value> {
+        match data {
+            Data::Int(_) | Data::Text(_) => self.copy_in(data),
             Data::None => Ok(Value::None),
             Data::Bool(truth) => Ok(Value::Bool(*truth)),
-            Data::Int(number) => Ok(Value::Int(*number)),
             Data::Float(number) => Ok(Value::Float(*number)),
-            Data::Text(text) => self.text(text.clone()),
             Data::Tuple(_) if let Some((class, base, attributes)) = data.as_instance() => {
                 self.rebuild(class, base, attributes)
             }

@@ -316,8 +316,9 @@ impl<'a> Run<'a> {
             }
             Kind::Assign(targets, value) => {
                 let value = self.expression(value, frame)?;
-                for target in targets {
-                    self.assign(target, value.clone(), frame)?;
+                if let [others @ .., last] = &targets[..] {
+                    others.iter().try_for_each(|target| self.assign(target, value.clone(), frame))?;
+                    self.assign(last, value, frame)?;
                 }
             }
             Kind::Change(target, operator, value) => self.change(target, *operator, value, frame)?,
