@@ -1,7 +1,7 @@
 //! Evaluates expressions.
 
 use super::call::spare_list;
-use super::{Args, Frame, Outcome, Run};
+use super::{Args, Frame, LIBRARY_ROUND, Outcome, Run};
 use crate::tree::{Arguments, Comprehension, Expr, Shape, Trailer};
 use crate::value::{Dict, Object, Value};
 use std::rc::Rc;
@@ -233,13 +233,13 @@ impl Run<'_> {
                 Trailer::Call(arguments, line) => {
                     let args = self.arguments(arguments, frame)?;
                     self.set_line(*line);
-                    self.charge_steps(1)?;
+                    self.charge_step(1)?;
                     self.call(&value, args)?
                 }
                 Trailer::Method(name, arguments, line) => {
                     let args = self.arguments(arguments, frame)?;
                     self.set_line(*line);
-                    self.charge_steps(1)?;
+                    self.charge_step(1)?;
                     self.method(&value, name, args)?
                 }
                 Trailer::Attribute(name) => self.attribute(&value, name)?,
@@ -303,7 +303,7 @@ impl Run<'_> {
         };
         let mut iter = self.evaluate_iterable(&this.source, frame)?;
         'next: while self.next_into(&mut iter, &this.target, frame)? {
-            self.charge_steps(1)?;
+            self.charge_step(LIBRARY_ROUND)?;
             for condition in &this.conditions {
                 let condition = self.expression(condition, frame)?;
                 if !self.truth(&condition)? {

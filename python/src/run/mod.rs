@@ -50,6 +50,11 @@ pub(crate) use tracer::Tracer;
 const MAX_DEPTH: u32 = 200;
 /// The memory limit of one node, in values.
 const MAX_VALUES: u32 = 1_000_000;
+/// How many statements and calls the library runs for free after each of the program's own steps, and then for each
+/// further step. This bounds the time that a step can take.
+const LIBRARY_WORK_PER_STEP: u32 = 64;
+/// The work of one round of a loop in the library. It gives the rate of the native builtins: 8 items for a step.
+const LIBRARY_ROUND: u32 = LIBRARY_WORK_PER_STEP / 8;
 
 /// The interpreter's state during one call into the program.
 pub(crate) struct Run<'a> {
@@ -68,6 +73,8 @@ pub(crate) struct Run<'a> {
     library: &'a Library,
     /// The innermost running function that is not part of the library.
     caller: u16,
+    /// The work that the library has done since it was last charged, or since the program's own last step.
+    library_work: u32,
     /// The path to the `yield` that is suspending a generator, innermost step first.
     path: Vec<Iter>,
     /// Collects the values of a generator that runs to its end without being suspended.
@@ -106,6 +113,7 @@ impl<'a> Run<'a> {
             line: 0,
             inside: 0,
             caller: 0,
+            library_work: 0,
             caught: None,
             path: Vec::new(),
             sink: None,
@@ -140,6 +148,20 @@ impl<'a> Run<'a> {
         }
         self.steps -= steps;
         Ok(())
+    }
+
+    /// Charges one step in the program's own code. In the library, it counts `work` instead, so that a grade does not
+    /// depend on whether a feature is written in Rust, in the library's Python or by the student.
+    #[inline]
+    fn charge_step(&mut self, work: u32) -> Outcome<()> {
+        if self.inside >= FIRST_CODE {
+            self.library_work += work;
+            if self.library_work < LIBRARY_WORK_PER_STEP {
+                return Ok(());
+            }
+        }
+        self.library_work = 0;
+        self.charge_steps(1)
     }
 
     /// Charges `cells` values against the memory limit, and one step for every 16 of them.
@@ -289,7 +311,7 @@ impl<'a> Run<'a> {
         while let Some(statement) = body.get(index) {
             self.set_line(statement.line);
             self.trace_line(frame, matches!(statement.kind, Kind::Expression(_)));
-            let flow = self.charge_steps(1).and_then(|()| self.statement(&statement.kind, frame));
+            let flow = self.charge_step(1).and_then(|()| self.statement(&statement.kind, frame));
             if !matches!(flow, Ok(Flow::Next)) {
                 self.depth -= 1;
                 return Ok(self.mark(flow?, index));
@@ -407,7 +429,7 @@ impl<'a> Run<'a> {
             }
             flow = self.block(body, frame)?;
             self.loop_back(line, &flow, frame);
-            self.charge_steps(1)?;
+            self.charge_step(LIBRARY_ROUND)?;
         }
         Ok(if matches!(flow, Flow::Break) { Flow::Next } else { self.mark(flow, 0) })
     }
@@ -425,6 +447,10 @@ impl<'a> Run<'a> {
         while matches!(flow, Flow::Next | Flow::Continue) {
             if !self.next_into(iter, target, frame)? {
                 return self.branch(otherwise, ELSE, frame);
+            }
+            // The program's own loop pays with the statements of its body.
+            if self.inside >= FIRST_CODE {
+                self.charge_step(LIBRARY_ROUND)?;
             }
             flow = self.block(body, frame)?;
             self.loop_back(line, &flow, frame);
