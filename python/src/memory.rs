@@ -1,7 +1,7 @@
 //! A node's global variables and heap, and the garbage collector.
 
 use crate::run::Iter;
-use crate::stdlib::has_stable_id;
+use crate::stdlib::{has_stable_id, released_code, released_item};
 use crate::value::{Dict, Instance, Key, Object, Tuple, Value};
 use std::rc::Rc;
 
@@ -259,7 +259,7 @@ fn hash_object(object: &Object, hash: &mut dyn FnMut(u64)) {
     match object {
         Object::List(values) => values.iter().for_each(|value| hash_value(value, hash)),
         Object::Function(code, values, shared, _) => {
-            hash(u64::from(*code) + 1);
+            hash(released_code(*code).map_or(0, |code| u64::from(code) + 1));
             values.iter().for_each(|value| hash_value(value, hash));
             shared.iter().for_each(|variable| hash(u64::from(*variable)));
         }
@@ -321,7 +321,8 @@ fn hash_value(value: &Value, hash: &mut dyn FnMut(u64)) {
             tuple.values.iter().for_each(|value| hash_value(value, hash));
         }
         Value::Object(place) | Value::Shared(place) => hash(u64::from(*place) ^ 9 << 50),
-        Value::Function(code) => hash(u64::from(*code) ^ 10 << 50),
-        Value::Builtin(place) => hash(u64::from(*place) ^ 11 << 50),
+        // A definition that was added to the library hashes as it did when it was missing.
+        Value::Function(code) => hash(released_code(*code).map_or(1, |code| u64::from(code) ^ 10 << 50)),
+        Value::Builtin(id) => hash(released_item(*id).map_or(1, |id| u64::from(id) ^ 11 << 50)),
     }
 }

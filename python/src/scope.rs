@@ -321,7 +321,15 @@ impl Scopes<'_> {
             body = block(Kind::For(clause.target, clause.source, body, Vec::new()));
         }
         let position = self.origin.code + self.codes.len() as u16;
-        self.codes.push(Code { name: "<genexpr>".into(), body, bound, is_generator: true, ..Code::default() });
+        let qualified = format!("{}.<genexpr>", self.open[self.open.len() - 1].code.qualified).into();
+        self.codes.push(Code {
+            name: "<genexpr>".into(),
+            qualified,
+            body,
+            bound,
+            is_generator: true,
+            ..Code::default()
+        });
         self.enter(position)?;
         Ok(Expr::Generator(position, Box::new(source)))
     }

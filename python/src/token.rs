@@ -1,6 +1,7 @@
 //! The lexer, which splits source text into names, literals, punctuation, line ends and changes of indentation.
 
 use crate::fault::{BIG_INTEGER, Outcome, indentation, mixed_tabs, syntax, unsupported};
+use crate::parse::MAX_NESTING;
 use std::rc::Rc;
 
 /// A token of Python source.
@@ -15,8 +16,8 @@ pub(crate) enum Token {
     Float(f64),
     Text(Rc<str>),
     Bytes(Rc<str>),
-    /// The contents of an f-string, with its escape sequences not yet decoded.
-    Format(Rc<str>),
+    /// The contents of an f-string, with its escape sequences not yet decoded, and whether it is raw.
+    Format(Rc<str>, bool),
     /// The end of a logical line that is not blank.
     Line,
     Indent,
@@ -38,7 +39,7 @@ const PUNCTUATION: [&str; 46] = [
 ];
 
 /// The letters that may precede a string literal.
-const PREFIXES: [&str; 8] = ["b", "br", "f", "fr", "r", "rb", "rf", "u"];
+const PREFIXES: [&str; 11] = ["b", "br", "f", "fr", "r", "rb", "rf", "rt", "t", "tr", "u"];
 
 struct Lexer<'a> {
     text: &'a str,
@@ -261,6 +262,9 @@ impl Lexer<'_> {
         let digits = self.text[start..self.at].replace('_', "");
         match self.peek() {
             Some('j' | 'J') => return unsupported(self.line, "a complex number", ""),
+            // A keyword may follow without a space, as in `1if x else 2`.
+            _ if ["and", "else", "for", "if", "in", "is", "not", "or"].iter().any(|it| self.rest().starts_with(it)) => {
+            }
             Some(ch) if ch.is_alphabetic() => return syntax(self.line, "invalid decimal literal"),
             _ => {}
         }
@@ -277,14 +281,22 @@ impl Lexer<'_> {
         }
     }
 
-    /// Moves to the last character of an f-string's field, which may contain the string's own quotes (Python 3.12).
-    fn skip_field(&mut self) {
-        let rest = self.rest()[1..].split('\n').next().unwrap_or_default();
-        self.at += if rest.starts_with('{') { 1 } else { field_end(rest).map_or(0, |(_, end)| end + 1) };
+    /// Moves from the `{` of an f-string's field to its last character. A field may contain the string's own quotes,
+    /// line breaks and comments.
+    fn skip_field(&mut self) -> Outcome<()> {
+        let rest = &self.text[self.at + 1..];
+        let end = if rest.starts_with('{') { Some(0) } else { scan_field(rest, 0).map(|(_, end)| end) };
+        let Some(end) = end else { return syntax(self.line, "f-string: expecting '}'") };
+        self.line += rest[..end].matches('\n').count() as u32;
+        self.at += end + 1;
+        Ok(())
     }
 
     /// Reads a string literal, starting at its opening quote. `prefix` holds the letters before it, such as `f`.
     fn quoted(&mut self, prefix: &str) -> Outcome<()> {
+        if prefix.contains('t') {
+            return unsupported(self.line, "a t-string", "Use an f-string");
+        }
         let (first, quote) = (self.line, &self.rest()[..1]);
         let triple = quote.repeat(3);
         let end = if self.rest().starts_with(&triple) { triple } else { quote.to_string() };
@@ -292,7 +304,9 @@ impl Lexer<'_> {
         let start = self.at;
         while !self.rest().starts_with(&end) {
             match self.peek() {
-                Some('{') if prefix.contains('f') => self.skip_field(),
+                Some('{') if prefix.contains('f') => self.skip_field()?,
+                // A backslash does not escape a brace.
+                Some('\\') if self.rest()[1..].starts_with('{') => {}
                 None => return syntax(first, "unterminated string literal"),
                 Some('\n') if end.len() == 1 => return syntax(first, "unterminated string literal"),
                 Some('\n') => self.line += 1,
@@ -307,9 +321,7 @@ impl Lexer<'_> {
         let (text, line) = (&self.text[start..self.at], self.line);
         let raw = prefix.contains('r');
         let token = match prefix.contains('f') {
-            // Double the backslashes of a raw f-string, because the parser decodes its escapes later.
-            true if raw => Token::Format(text.replace('\\', "\\\\").into()),
-            true => Token::Format(text.into()),
+            true => Token::Format(text.into(), raw),
             false if prefix.contains('b') => {
                 if !text.is_ascii() {
                     return syntax(line, "bytes can only contain ASCII literal characters");
@@ -337,7 +349,7 @@ pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String>
             read.push(ch);
             continue;
         }
-        let Some(next) = chars.next() else { break };
+        let Some(next) = chars.next() else { return Ok(read + "\\") };
         match next {
             '\n' => {}
             'n' => read.push('\n'),
@@ -377,20 +389,46 @@ pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String>
     Ok(read)
 }
 
-/// Scans a replacement field from after its `{`. Returns the offsets of the `:` before its format spec and of its `}`.
-pub(crate) fn field_end(text: &str) -> Option<(Option<usize>, usize)> {
-    let (mut depth, mut quote, mut colon) = (0, None, None);
-    for (at, ch) in text.char_indices() {
-        match (quote, ch) {
-            (Some(open), _) if open == ch => quote = None,
-            (Some(_), _) => {}
-            (None, '\'' | '"') if colon.is_none() => quote = Some(ch),
-            (None, '(' | '[' | '{') => depth += 1,
-            (None, ')' | ']' | '}') if depth > 0 => depth -= 1,
-            (None, ':') if depth == 0 && colon.is_none() => colon = Some(at),
-            (None, '}') => return Some((colon, at)),
+/// Scans an f-string's field from after its `{`. Returns the offsets of the `:` before its format spec and of its `}`.
+/// `nesting` counts the fields around this one.
+pub(crate) fn scan_field(text: &str, nesting: u32) -> Option<(Option<usize>, usize)> {
+    if nesting > MAX_NESTING {
+        return None;
+    }
+    let (mut at, mut depth, mut colon) = (0, 0, None);
+    loop {
+        match (*text.as_bytes().get(at)?, colon) {
+            (b'}', _) if depth == 0 => return Some((colon, at)),
+            (b'{', Some(_)) => at += scan_field(&text[at + 1..], nesting + 1)?.1 + 1,
+            (_, Some(_)) => {}
+            (b'#', _) => at += text[at..].find('\n')?,
+            (b'\'' | b'"', _) => at = string_end(text, at, nesting)?,
+            (b'(' | b'[' | b'{', _) => depth += 1,
+            (b')' | b']' | b'}', _) if depth > 0 => depth -= 1,
+            (b':', _) if depth == 0 => colon = Some(at),
             _ => {}
         }
+        at += 1;
     }
-    None
+}
+
+/// Returns the offset of the last quote of a string inside a field, given the offset of its first quote.
+fn string_end(text: &str, start: usize, nesting: u32) -> Option<usize> {
+    let prefix = text[..start].rsplit(|ch: char| !ch.is_alphanumeric()).next()?;
+    let has_fields = ["f", "fr", "rf"].iter().any(|other| prefix.eq_ignore_ascii_case(other));
+    let bytes = text.as_bytes();
+    let triple = [bytes[start]; 3];
+    let quotes = if bytes[start..].starts_with(&triple) { &triple[..] } else { &triple[..1] };
+    let mut at = start + quotes.len();
+    loop {
+        match bytes.get(at..)? {
+            rest if rest.starts_with(quotes) => return Some(at + quotes.len() - 1),
+            [b'\n', ..] if quotes.len() == 1 => return None,
+            [b'\\', b'{', ..] => {}
+            [b'\\', ..] | [b'{', b'{', ..] => at += 1,
+            [b'{', ..] if has_fields => at += scan_field(&text[at + 1..], nesting + 1)?.1 + 1,
+            _ => {}
+        }
+        at += 1;
+    }
 }

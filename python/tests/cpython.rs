@@ -6,6 +6,7 @@ mod common;
 use common::printed;
 use std::fmt::Write;
 use std::io::Write as _;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// Returns the number of random expressions to test. The number of programs is a third of that. To test more, run
@@ -282,7 +283,7 @@ class L(list): pass
         deque([1, 2]); deque([1], 1); Counter('aab'); Counter(a=3); {'a': 1}.keys(); {'a': 1}.items(); P(1, 2); I.A; \
         S.A; D(a=2); L([1])";
     const OPERATIONS: &str = "r = a + b; r = a - b; r = a * b; r = a | b; r = a & b; r = a ^ b; r += b; r -= b; \
-        r |= b; r &= b; r = a == b; r = a <= b; r = a in b; r = a[b]; r = a[b:]; a[b] = 1; r = {a: 1}.get(b); \
+        r |= b; r &= b; r ^= b; r = a == b; r = a <= b; r = a in b; r = a[b]; r = a[b:]; a[b] = 1; r = {a: 1}.get(b); \
         a.update(b); a.extend(b); r = json.dumps([a, b]); r = copy.deepcopy([a, b]); r = list(zip(a, reversed(b))); \
         r = isinstance(a, type(b)); r = Counter(a) | Counter(b); r = max(a, b)";
     const SHOW: &str = "for x in r, a: print(type(x).__name__, sorted(map(repr, x)) if hasattr(x, 'union') else [x])";
@@ -292,10 +293,6 @@ class L(list): pass
     for _ in 0..cases() / 2 {
         let (a, b) = (generator.one(&values), generator.one(&values));
         let operation = generator.one(&operations);
-        // Slices are hashable since Python 3.12, so slicing a `Counter` gives 0 there, and an error in 3.11.
-        if a.starts_with("Counter") && operation == "r = a[b:]" {
-            continue;
-        }
         programs.push(format!("{PRELUDE}r = a = {a}\nb = {b}\n{operation}\n{SHOW}\n"));
     }
     compare(&programs);
@@ -334,27 +331,39 @@ fn expand(line: &str) -> String {
     )
 }
 
-/// Each program in `cases/` prints its `.out` file, which is what CPython 3.11 prints, error messages included. Where
-/// that version is installed the files are checked too, and `REWRITE=1` records them.
-#[test]
-#[ignore = "slow"]
-fn cases_print_what_cpython_prints() {
-    let has_reference =
-        run_cpython("import sys; print(sys.version_info[:2])").is_some_and(|lines| lines == ["(3, 11)"]);
+/// Returns the path of each `.out` file in `cases/`, and the program that prints it.
+fn recorded_cases() -> impl Iterator<Item = (PathBuf, String)> {
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases")).unwrap();
-    for path in folder.map(|entry| entry.unwrap().path()).filter(|path| path.extension() == Some("txt".as_ref())) {
-        let program: String = std::fs::read_to_string(&path).unwrap().lines().map(expand).collect();
-        let script = format!("import sys; sys.stderr = sys.stdout; {program}");
-        let reference = has_reference.then(|| run_cpython(&script).unwrap().join("\n") + "\n");
-        if let (Some(reference), Ok(_)) = (&reference, std::env::var("REWRITE")) {
-            std::fs::write(path.with_extension("out"), reference).unwrap();
-        }
-        let recorded = std::fs::read_to_string(path.with_extension("out")).unwrap();
+    let paths = folder.map(|entry| entry.unwrap().path()).filter(|path| path.extension() == Some("txt".as_ref()));
+    paths.map(|path| (path.with_extension("out"), std::fs::read_to_string(path).unwrap().lines().map(expand).collect()))
+}
+
+fn assert_recorded(path: &Path, lines: &[String]) {
+    let (recorded, output) = (std::fs::read_to_string(path).unwrap(), lines.join("\n"));
+    output.lines().zip(recorded.lines()).for_each(|(line, expected)| assert_eq!(line, expected, "{path:?}"));
+    assert_eq!(output.lines().count(), recorded.lines().count(), "{path:?}");
+}
+
+#[test]
+fn cases_print_their_recorded_output() {
+    for (path, program) in recorded_cases() {
         let (lines, fault) = printed(&program);
         assert_eq!(fault, None, "{path:?}");
-        for output in reference.into_iter().chain([lines.join("\n")]) {
-            output.lines().zip(recorded.lines()).for_each(|(line, expected)| assert_eq!(line, expected, "{path:?}"));
-            assert_eq!(output.lines().count(), recorded.lines().count(), "{path:?}");
+        assert_recorded(&path, &lines);
+    }
+}
+
+/// The recorded output includes error messages. `REWRITE=1` records it again.
+#[test]
+#[ignore = "needs python3"]
+fn the_recorded_output_is_what_cpython_prints() {
+    let version = run_cpython("import sys; print(*sys.version_info[:2], sep='.')").expect("python3 runs");
+    assert_eq!(version, ["3.15"], "python3 is not the reference version");
+    for (path, program) in recorded_cases() {
+        let lines = run_cpython(&format!("import sys; sys.stderr = sys.stdout; {program}")).expect("python3 runs");
+        if std::env::var("REWRITE").is_ok() {
+            std::fs::write(&path, lines.join("\n") + "\n").unwrap();
         }
+        assert_recorded(&path, &lines);
     }
 }

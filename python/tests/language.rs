@@ -104,6 +104,12 @@ fn common_mistakes_get_helpful_error_messages() {
         ),
         ("if 1:\n\tx = 1\nif 1:\n    if 1:\n    \tx = 1 / 0", "line 5: ZeroDivisionError: division by zero"),
         ("x = [1, 2\ny = 3", "line 1: SyntaxError: '[' was never closed"),
+        ("x = f'{me'\ny = '}'", "line 1: SyntaxError: f-string: expecting '}'"),
+        ("x = f'{\nme\n}'\n1 / 0", "line 4: ZeroDivisionError: division by zero"),
+        (
+            "try: pass\nexcept KeyError, OSError as error: pass",
+            "line 2: SyntaxError: multiple exception types must be parenthesized when using 'as'",
+        ),
         ("x = 'abc", "line 1: SyntaxError: unterminated string literal"),
         ("[].apend(1)", "line 1: AttributeError: 'list' object has no attribute 'apend'. Did you mean: 'append'?"),
         ("if 0: pass\nelif {}['a']: pass", "line 2: KeyError: 'a'"),

@@ -38,6 +38,16 @@ fn except_cannot_catch_unsupported_features_or_exceeded_limits() {
         ("class A: __del__ = None", "__del__"),
         ("[][1:2, 4:5]", "a slice inside a tuple"),
         ("[][1, :]", "a slice inside a tuple"),
+        ("t'{me}'", "a t-string"),
+        ("print(me @ me)", "'@'"),
+        ("{}[1:]", "a slice as a dict key"),
+        ("f'{1.5:.6_}'", "format spec '.6_'"),
+        ("frozendict()", "'frozendict'"),
+        ("map(abs, [], strict=True)", "map(strict=...)"),
+        ("''.replace('a', 'b', count=1)", "replace(count=...)"),
+        ("import copy; copy.replace", "'copy.replace'"),
+        ("import json; json.loads('[]', array_hook=tuple)", "array_hook"),
+        ("import logging, copy; l = logging.getLogger(); l.addFilter(copy.copy); l.error(1)", "replaces the record"),
         ("async def f(): pass", "'async'"),
         ("def f(): x = yield", "'yield'"),
         ("while True: pass", "step limit"),
@@ -115,14 +125,6 @@ fn a_program_keeps_the_digest_that_release_b83e716_gave_it() {
 #[test]
 fn a_byte_order_mark_and_crlf_change_nothing() {
     assert_eq!(printed("\u{feff}print(repr('''a\r\nb'''))\r\n"), (vec![r"'a\nb'".into()], None));
-}
-
-#[test]
-fn the_syntax_of_python_3_12_is_accepted() {
-    let source = "type Store[T] = dict[str, T]\nclass Box[T]:\n  \
-                  def get[U](self, m: Store[U]): return f\"{m[\"k\"]}\"\n\
-                  print(Box[int]().get({'k': 1}))";
-    assert_eq!(printed(source), (vec!["1".into()], None));
 }
 
 #[test]

@@ -93,8 +93,8 @@ fn is_usable(shell: &Shell, program: &str) -> bool {
         "parallel" => output("parallel", &["--version"]).starts_with("GNU parallel"),
         // Without an idle node, the job would wait forever.
         "sbatch" => !output("sinfo", &["--noheader", "--states=idle", "--format=%n"]).is_empty(),
-        // Windows and macOS ship a stub that only offers to install Python.
-        "python3" => output("python3", &["--version"]).starts_with("Python"),
+        // The interpreter follows this version. Windows and macOS ship a stub that only offers to install Python.
+        "python3" => output("python3", &["--version"]).starts_with("Python 3.15."),
         program => shell.find(program).is_some(),
     }
 }

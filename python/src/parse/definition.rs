@@ -107,7 +107,7 @@ impl Parser<'_> {
         }
         code.bound.push(name);
         if end == ")" && self.eat(":") {
-            self.expression()?;
+            self.item()?;
         }
         Ok(name)
     }
@@ -130,6 +130,7 @@ impl Parser<'_> {
         self.codes.push(code);
         self.open.push(index);
         self.codes[index].body = read(self)?;
+        super::text::dedent_docstring(&mut self.codes[index].body);
         self.open.pop();
         (self.depth, self.loops, self.guards) = saved;
         self.import_guard = import_guard;
@@ -201,11 +202,22 @@ impl Parser<'_> {
         Ok(Kind::Assign(vec![Target::Name(self.bind(name))], Expr::Constant(self.library.get("typing.TypeAlias"))))
     }
 
-    /// Skips `[T, U]` after a name. Returns whether it was there.
+    /// Skips `[T, U]` after a name, and lets each parameter stand for any type. Returns whether it was there.
     fn skip_type_parameters(&mut self) -> bool {
         let found = self.is("[");
         if found {
-            self.at += self.bracket_length();
+            let end = self.at + self.bracket_length();
+            while self.at < end {
+                let starts_parameter = self.is("[") || self.is(",") || self.is("*") || self.is("**");
+                self.at += 1;
+                if starts_parameter && let Token::Name(name) = self.peek() {
+                    self.type_names.push((name.clone(), self.library.get("typing.Any")));
+                }
+                // Skip the brackets of a bound or a default.
+                while self.at < end && (self.is("[") || self.is("(")) {
+                    self.at += self.bracket_length();
+                }
+            }
         }
         found
     }

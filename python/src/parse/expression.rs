@@ -16,7 +16,12 @@ impl Parser<'_> {
     pub(super) fn expression_list(&mut self) -> Outcome<Expr> {
         let first = self.item()?;
         if !self.is(",") {
-            return if matches!(first, Expr::Spread(_)) { self.unexpected_token() } else { Ok(first) };
+            return match first {
+                // A starred subscript is a tuple, as in `tuple[*Ts]`.
+                Expr::Spread(_) if self.is("]") => Ok(Expr::Tuple(vec![first])),
+                Expr::Spread(_) if !self.is("for") => self.unexpected_token(),
+                _ => Ok(first),
+            };
         }
         let mut parts = vec![first];
         while self.eat(",") {
@@ -30,7 +35,7 @@ impl Parser<'_> {
     }
 
     /// Parses an expression that may be starred, as in `*list`.
-    fn item(&mut self) -> Outcome<Expr> {
+    pub(super) fn item(&mut self) -> Outcome<Expr> {
         if self.eat("*") { Ok(Expr::Spread(Box::new(self.expression()?))) } else { self.expression() }
     }
 
@@ -292,7 +297,7 @@ impl Parser<'_> {
                 self.at += 3;
                 return Ok(Expr::Super);
             }
-            Token::Text(_) | Token::Format(_) => return self.text(),
+            Token::Text(_) | Token::Format(..) => return self.text(),
             Token::Name(name) => {
                 self.advance();
                 return Ok(Expr::Name(Place::Named(self.intern_name(&name)?)));
@@ -352,7 +357,7 @@ impl Parser<'_> {
             } else {
                 None
             };
-            if self.is("for") && entries.is_empty() && values.is_empty() && !spread {
+            if self.is("for") && entries.is_empty() && values.is_empty() {
                 let shape = if value.is_some() { Shape::Dict } else { Shape::Set };
                 let made = self.comprehension(shape, key, value)?;
                 self.expect("}", "to close the comprehension")?;
@@ -375,10 +380,7 @@ impl Parser<'_> {
     }
 
     /// Parses a comprehension, starting at its first `for`.
-    fn comprehension(&mut self, shape: Shape, item: Expr, value: Option<Expr>) -> Outcome<Expr> {
-        if matches!(item, Expr::Spread(_)) {
-            return self.unexpected_token();
-        }
+    fn comprehension(&mut self, shape: Shape, mut item: Expr, mut value: Option<Expr>) -> Outcome<Expr> {
         let (depth, mut clauses) = (self.depth, Vec::new());
         while self.eat("for") {
             self.deeper()?;
@@ -390,6 +392,21 @@ impl Parser<'_> {
                 conditions.push(self.or_expression()?);
             }
             clauses.push(Clause { target, source, conditions });
+        }
+        // Unpacking is one more `for` clause: over the iterable for `*`, and over the mapping's items for `**`.
+        if let Expr::Spread(unpacked) = item {
+            let key = Place::Named(self.intern_name(&"<item>".into())?);
+            let (mut target, mut source) = (Target::Name(key), *unpacked);
+            if let Some(placeholder) = value {
+                let entry = Place::Named(self.intern_name(&"<value>".into())?);
+                let dict = Expr::Dict(vec![(Expr::Spread(Box::new(source)), placeholder)]);
+                let items = Trailer::Method("items".into(), Arguments::default(), self.line());
+                source = Expr::Postfix(Box::new(dict), vec![items]);
+                target = Target::Several(vec![target, Target::Name(entry)]);
+                value = Some(Expr::Name(entry));
+            }
+            item = Expr::Name(key);
+            clauses.push(Clause { target, source, conditions: Vec::new() });
         }
         self.depth = depth;
         Ok(Expr::Comprehension(Box::new(Comprehension { shape, item, value, clauses, own: Vec::new() })))
@@ -412,6 +429,10 @@ impl Parser<'_> {
                 });
                 self.depth = depth;
                 self.expect(close, "after the names")?;
+            } else if matches!(self.ahead(1), Token::Punct("." | "[")) {
+                let place = self.postfix()?;
+                let place = self.target(place)?;
+                parts.push(if rest { Target::Rest(Box::new(place)) } else { place });
             } else {
                 let name = self.name("after 'for'")?;
                 let name = Target::Name(if binds { self.bind(name) } else { Place::Named(name) });

@@ -168,7 +168,7 @@ impl Parser<'_> {
     }
 
     fn module_path(&mut self) -> Outcome<String> {
-        if self.is(".") {
+        if self.is(".") || self.is("...") {
             return unsupported(self.line(), "a relative import", "A program is a single file");
         }
         let first = self.name("after 'import'")?;

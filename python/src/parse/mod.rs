@@ -11,13 +11,13 @@ mod text;
 use crate::fault::{Outcome, indentation, syntax, unsupported};
 use crate::stdlib::Library;
 use crate::token::{Token, tokens};
-use crate::tree::{Code, Handler, Kind, Place, Statement, Try};
+use crate::tree::{Code, Expr, Handler, Kind, Place, Statement, Try};
 use crate::value::Value;
 use import::ImportGuard;
 use std::rc::Rc;
 
 /// The maximum nesting of brackets and blocks. The parser and the interpreter recurse once per level.
-const MAX_NESTING: u32 = 40;
+pub(crate) const MAX_NESTING: u32 = 40;
 /// The maximum length of a program, in bytes.
 const MAX_SOURCE_BYTES: usize = 100_000;
 
@@ -25,7 +25,7 @@ const MAX_SOURCE_BYTES: usize = 100_000;
 pub(crate) struct Parsed {
     pub codes: Vec<Code>,
     pub names: Vec<Rc<str>>,
-    /// Names imported from `typing`. They act as builtins, so they take no room in a node's memory.
+    /// Type parameters, and names imported from `typing`. They act as builtins, so they take no room in a node's memory.
     pub type_names: Vec<(Rc<str>, Value)>,
     pub has_star_import: bool,
 }
@@ -83,6 +83,7 @@ pub(crate) fn parse(text: &str, library: &Library, origin: Origin) -> Outcome<Pa
     while *parser.peek() != Token::End {
         parser.statement(&mut body)?;
     }
+    text::dedent_docstring(&mut body);
     parser.codes[0].body = body;
     Ok(Parsed {
         codes: parser.codes,
@@ -135,6 +136,9 @@ impl Parser<'_> {
     fn expect(&mut self, text: &str, place: &str) -> Outcome<()> {
         if self.eat(text) {
             return Ok(());
+        }
+        if self.is("@") || self.is("async") {
+            return self.unexpected_token();
         }
         if text == ":" && self.is("=") {
             return syntax(self.line(), "invalid syntax. Maybe you meant '==' instead of '='?");
@@ -317,7 +321,11 @@ impl Parser<'_> {
             if self.is("*") {
                 return unsupported(line, "'except*'", "");
             }
-            let catches = if self.is(":") { None } else { Some(self.expression()?) };
+            let is_parenthesized = self.is("(") && *self.ahead(self.bracket_length()) == Token::Keyword("as");
+            let catches = if self.is(":") { None } else { Some(self.expression_list()?) };
+            if self.is("as") && matches!(catches, Some(Expr::Tuple(_))) && !is_parenthesized {
+                return syntax(line, "multiple exception types must be parenthesized when using 'as'");
+            }
             let name = if self.eat("as") { Some(self.name("after 'as'")?) } else { None };
             let name = name.map(|name| self.bind(name));
             handlers.push(Handler { catches, line, name, body: self.block("'except'")? });

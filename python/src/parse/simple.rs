@@ -11,6 +11,10 @@ impl Parser<'_> {
     pub(super) fn line_of_statements(&mut self, body: &mut Vec<Statement>) -> Outcome<()> {
         loop {
             let line = self.line();
+            // An import has no side effects here, so a lazy one is the same.
+            if self.is_name("lazy") && matches!(self.ahead(1), Token::Keyword("import" | "from")) {
+                self.advance();
+            }
             if self.is("import") || self.is("from") {
                 self.import_statement(body)?;
             } else {

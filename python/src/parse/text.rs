@@ -2,8 +2,8 @@
 
 use super::Parser;
 use crate::fault::{Outcome, syntax};
-use crate::token::{Token, field_end, tokens, unescape};
-use crate::tree::{Expr, Piece};
+use crate::token::{Token, scan_field, tokens, unescape};
+use crate::tree::{Expr, Kind, Piece, Statement};
 use crate::value::Value;
 
 const MIXED_LITERALS: &str = "cannot mix bytes and nonbytes literals";
@@ -16,7 +16,7 @@ impl Parser<'_> {
             joined += bytes;
             self.advance();
         }
-        if matches!(self.peek(), Token::Text(_) | Token::Format(_)) {
+        if matches!(self.peek(), Token::Text(_) | Token::Format(..)) {
             return syntax(self.line(), MIXED_LITERALS);
         }
         Ok(Expr::Constant(Value::Bytes(joined.into())))
@@ -30,7 +30,7 @@ impl Parser<'_> {
             let line = self.line();
             match self.peek().clone() {
                 Token::Text(text) => plain += &text,
-                Token::Format(text) => self.format(&text, line, &mut plain, &mut pieces)?,
+                Token::Format(text, is_raw) => self.format(&text, is_raw, line, &mut plain, &mut pieces)?,
                 Token::Bytes(_) => return syntax(line, MIXED_LITERALS),
                 _ => break,
             }
@@ -43,10 +43,18 @@ impl Parser<'_> {
         Ok(Expr::Format(pieces))
     }
 
-    fn format(&mut self, text: &str, line: u32, plain: &mut String, pieces: &mut Vec<Piece>) -> Outcome<()> {
+    fn format(
+        &mut self,
+        text: &str,
+        is_raw: bool,
+        line: u32,
+        plain: &mut String,
+        pieces: &mut Vec<Piece>,
+    ) -> Outcome<()> {
+        let decode = |literal: &str| if is_raw { Ok(literal.into()) } else { unescape(literal, line, false) };
         let mut rest = text;
         while let Some(brace) = rest.find(['{', '}']) {
-            *plain += &unescape(&rest[..brace], line, false)?;
+            *plain += &decode(&rest[..brace])?;
             let (doubled, opens) =
                 (rest[brace + 1..].starts_with(&rest[brace..=brace]), rest[brace..].starts_with('{'));
             if doubled {
@@ -58,10 +66,10 @@ impl Parser<'_> {
                 return syntax(line, "f-string: single '}' is not allowed");
             }
             rest = &rest[brace + 1..];
-            let Some((colon, end)) = field_end(rest) else { return syntax(line, "f-string: expecting '}'") };
+            let Some((colon, end)) = scan_field(rest, 0) else { return syntax(line, "f-string: expecting '}'") };
             let mut code = &rest[..colon.unwrap_or(end)];
             let mut conversion = None;
-            if let Some((before, letter @ ("r" | "s" | "a"))) = code.rsplit_once('!') {
+            if let Some((before, letter @ ("r" | "s" | "a"))) = code.trim_end().rsplit_once('!') {
                 (code, conversion) = (before, letter.chars().next());
             }
             if let Some(shown) = code.trim_end().strip_suffix('=') {
@@ -73,14 +81,14 @@ impl Parser<'_> {
             let (value, mut style) = (self.inner(code, line)?, Vec::new());
             if let Some(colon) = colon {
                 self.deeper()?;
-                self.format(&rest[colon + 1..end], line, plain, &mut style)?;
+                self.format(&rest[colon + 1..end], is_raw, line, plain, &mut style)?;
                 settle(plain, &mut style);
                 self.depth -= 1;
             }
             pieces.push(Piece { value, conversion, style });
             rest = &rest[end + 1..];
         }
-        *plain += &unescape(rest, line, false)?;
+        *plain += &decode(rest)?;
         Ok(())
     }
 
@@ -105,4 +113,25 @@ fn settle(plain: &mut String, pieces: &mut Vec<Piece>) {
         let value = Expr::Constant(Value::Text(std::mem::take(plain).into()));
         pieces.push(Piece { value, conversion: None, style: Vec::new() });
     }
+}
+
+/// Removes the indentation of the docstring that starts `body`, if there is one, as CPython's compiler does.
+pub(super) fn dedent_docstring(body: &mut [Statement]) {
+    let Some(Statement { kind: Kind::Expression(Expr::Constant(Value::Text(text))), .. }) = body.first_mut() else {
+        return;
+    };
+    let expand_tabs = |line: &str| {
+        let mut expanded = Vec::new();
+        for ch in line.chars() {
+            if ch == '\t' { expanded.resize(expanded.len() / 8 * 8 + 8, ' ') } else { expanded.push(ch) }
+        }
+        String::from_iter(expanded)
+    };
+    let mut lines: Vec<_> = text.split('\n').map(expand_tabs).collect();
+    let margin = lines[1..].iter().filter_map(|line| line.find(|ch| ch != ' ')).min().unwrap_or_default();
+    for (index, line) in lines.iter_mut().enumerate() {
+        let indent = line.find(|ch| ch != ' ').unwrap_or(line.len());
+        line.drain(..if index == 0 { indent } else { indent.min(margin) });
+    }
+    *text = lines.join("\n").into();
 }

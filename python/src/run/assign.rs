@@ -2,7 +2,7 @@
 
 use super::{Frame, Outcome, Run};
 use crate::tree::{Expr, Operator, Target};
-use crate::value::Value;
+use crate::value::{Object, Value};
 
 impl Run<'_> {
     pub fn change(&mut self, target: &Target, operator: Operator, value: &Expr, frame: &mut Frame) -> Outcome<()> {
@@ -80,6 +80,11 @@ impl Run<'_> {
             let says = match rest {
                 Some(_) => format!("not enough values to unpack (expected at least {}, got {got})", expected - 1),
                 None if got < expected => format!("not enough values to unpack (expected {expected}, got {got})"),
+                None if matches!(value, Value::Tuple(_))
+                    || matches!(self.memory.object(value), Some(Object::List(_) | Object::Dict(_))) =>
+                {
+                    format!("too many values to unpack (expected {expected}, got {})", self.length(value)?)
+                }
                 None => format!("too many values to unpack (expected {expected})"),
             };
             return self.fail("ValueError", format!("{says}\n{hint}"));

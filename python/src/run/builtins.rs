@@ -1,8 +1,8 @@
 //! The table of builtin functions that are written in Rust.
 
-use super::{Args, Iter, Outcome, Range, Run, Source};
+use super::{Args, Iter, Outcome, Range, Run, Source, numbers};
 use crate::tree::{Comparison, Operator};
-use crate::value::{Dict, Object, Value};
+use crate::value::{Dict, Object, Value, number};
 
 /// A builtin function that is written in Rust.
 pub(crate) struct Builtin {
@@ -227,6 +227,19 @@ impl Run<'_> {
         if matches!(start, Value::Text(_) | Value::Bytes(_)) {
             return self.fail("TypeError", "sum() can't sum strings [use ''.join(seq) instead]");
         }
-        self.items(&args[0])?.into_iter().try_fold(start, |sum, value| self.operate(Operator::Add, sum, value))
+        // Like CPython, add integers exactly, then floats with compensation, and whatever follows with `+`.
+        let (mut sum, mut values) = (start, self.items(&args[0])?.into_iter().peekable());
+        while matches!(sum, Value::Int(_))
+            && let Some(value) = values.next()
+        {
+            sum = self.operate(Operator::Add, sum, value)?;
+        }
+        if let Value::Float(first) = sum {
+            sum = Value::Float(numbers::compensated_sum(
+                first,
+                std::iter::from_fn(|| values.next_if_map_mut(|it| number(it))),
+            ));
+        }
+        values.try_fold(sum, |sum, value| self.operate(Operator::Add, sum, value))
     }
 }

@@ -18,6 +18,9 @@ impl Run<'_> {
             Value::Text(text) | Value::Bytes(text) => !text.is_empty(),
             Value::Tuple(tuple) => !tuple.values.is_empty(),
             Value::Object(_) => return self.object_truth(value),
+            Value::Builtin(_) if same(value, &self.library.get("NotImplemented")) => {
+                return self.fail("TypeError", "NotImplemented should not be used in a boolean context");
+            }
             value => number(value).is_none_or(|number| number != 0.0),
         })
     }
@@ -29,7 +32,7 @@ impl Run<'_> {
             }
             Some(Object::Instance(_)) => match self.call_special(value, "__bool__", &[])? {
                 Some(Value::Bool(truth)) => Ok(truth),
-                Some(other) => self.type_error("__bool__ should return bool, returned {}", &[&other]),
+                Some(other) => self.type_error("{}.__bool__() must return a bool, not {}", &[value, &other]),
                 None if self.special(value, "__len__").is_some() => Ok(self.length(value)? > 0),
                 None => self.memory.base(value).map_or(Ok(true), |base| self.truth(&base)),
             },
@@ -186,7 +189,9 @@ impl Run<'_> {
             (Value::Bytes(_), part) if !matches!(part, Value::Int(_) | Value::Bool(_)) => {
                 self.type_error("a bytes-like object is required, not '{}'", &[one])
             }
-            _ if !self.is_iterable(all) => self.type_error("argument of type '{}' is not iterable", &[all]),
+            _ if !self.is_iterable(all) => {
+                self.type_error("argument of type '{}' is not a container or iterable", &[all])
+            }
             _ => self.exists(all, &mut |run, value| run.equal(&value, one)),
         }
     }
@@ -202,7 +207,7 @@ impl Run<'_> {
             self.charge_steps(u64::from(key.weight() / 4))?;
             return Ok(self.memory.entries(dict).and_then(|entries| entries.get(&PlainKey(key))).cloned());
         }
-        let key = self.key(key.clone())?;
+        let key = self.key_for(dict, key.clone())?;
         Ok(self.memory.entries(dict).and_then(|entries| entries.get(&key)).cloned())
     }
 }

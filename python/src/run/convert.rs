@@ -120,8 +120,15 @@ impl Run<'_> {
     pub fn math(&mut self, value: &Value, function: fn(f64) -> f64) -> Outcome<Value> {
         let argument = self.require_float(value)?;
         match function(argument) {
+            // Only the logarithms and `sqrt` have a limited domain.
             result if result.is_nan() && !argument.is_nan() || result == f64::NEG_INFINITY => {
-                self.fail("ValueError", "math domain error")
+                let got = format!(", got {}", numbers::float_repr(argument));
+                let says = match (function(0.0).is_finite(), whole(value)) {
+                    (true, _) => format!("expected a nonnegative input{got}"),
+                    (false, None) => format!("expected a positive input{got}"),
+                    (false, Some(_)) => "expected a positive input".into(),
+                };
+                self.fail("ValueError", says)
             }
             f64::INFINITY if argument.is_finite() => self.fail("OverflowError", "math range error"),
             result => Ok(Value::Float(result)),

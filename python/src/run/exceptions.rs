@@ -22,6 +22,13 @@ pub(crate) struct Error {
     is_fatal: bool,
 }
 
+impl Error {
+    /// Returns the message without its hint, if this is a `TypeError` that the interpreter raised.
+    pub fn type_error_message(&self) -> Option<&str> {
+        self.message.lines().next().filter(|_| self.name == "TypeError")
+    }
+}
+
 impl Run<'_> {
     #[cold]
     #[inline(never)]
@@ -216,7 +223,9 @@ impl Run<'_> {
         let (line, manager) = (self.line, self.expression(manager, frame)?);
         let (Some(enter), Some(exit)) = (self.special(&manager, "__enter__"), self.special(&manager, "__exit__"))
         else {
-            return self.type_error("'{}' object does not support the context manager protocol", &[&manager]);
+            let missed = if self.special(&manager, "__exit__").is_none() { "__exit__" } else { "__enter__" };
+            let says = format!("'{{}}' object does not support the context manager protocol (missed {missed} method)");
+            return self.type_error(&says, &[&manager]);
         };
         let entered = self.invoke(&enter, &manager, Args::default())?;
         let assigned = target.map_or(Ok(()), |target| self.assign(target, entered, frame));

@@ -297,7 +297,7 @@ impl Run<'_> {
             } else {
                 let value =
                     comprehension.value.as_ref().map_or(Ok(Value::None), |value| self.expression(value, frame))?;
-                dict.insert(self.key(item)?, value);
+                dict.insert(self.key_in(comprehension.shape == Shape::Set, item)?, value);
             }
             return Ok(());
         };

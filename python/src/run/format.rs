@@ -1,7 +1,6 @@
 //! String formatting: format specs, f-strings, `str.format` and `%`.
 
 use super::{Args, Frame, Outcome, Run, numbers, print};
-use crate::token::field_end;
 use crate::tree::Piece;
 use crate::value::{Value, number, whole};
 
@@ -103,6 +102,24 @@ impl Spec {
     }
 }
 
+/// Scans a field of `str.format` from after its `{`. Returns the offsets of the `:` before its format spec and of its `}`.
+fn field_end(text: &str) -> Option<(Option<usize>, usize)> {
+    let (mut depth, mut quote, mut colon) = (0, None, None);
+    for (at, ch) in text.char_indices() {
+        match (quote, ch) {
+            (Some(open), _) if open == ch => quote = None,
+            (Some(_), _) => {}
+            (None, '\'' | '"') if colon.is_none() => quote = Some(ch),
+            (None, '(' | '[' | '{') => depth += 1,
+            (None, ')' | ']' | '}') if depth > 0 => depth -= 1,
+            (None, ':') if depth == 0 && colon.is_none() => colon = Some(at),
+            (None, '}') => return Some((colon, at)),
+            _ => {}
+        }
+    }
+    None
+}
+
 /// Formats a float that is not negative.
 fn float(number: f64, kind: Option<char>, precision: Option<usize>) -> Option<String> {
     let places = precision.unwrap_or(6);
@@ -155,7 +172,7 @@ impl Run<'_> {
 
     fn apply_spec(&mut self, value: &Value, spec: &Spec, source: &str) -> Outcome<String> {
         let has_radix = matches!(spec.kind, Some('x' | 'X' | 'o' | 'b'));
-        let is_exotic = matches!(spec.kind, Some('c' | 'n' | 'z'))
+        let is_exotic = matches!(spec.kind, Some('c' | 'n' | 'z' | ',' | '_'))
             || spec.alternate && !has_radix
             || spec.grouping.is_some() && (spec.zero || spec.fill == Some('0'))
             || spec.grouping == Some(',') && has_radix;
@@ -258,6 +275,7 @@ impl Run<'_> {
         self.charge_steps(pattern.len() as u64 / 16)?;
         let is_tuple = self.is_a(operand, "tuple");
         let mut values = if is_tuple { self.items(operand)? } else { vec![operand.clone()] }.into_iter();
+        let given = values.len();
         let (mut text, mut rest) = (String::new(), pattern);
         while let Some((before, after)) = rest.split_once('%') {
             text += before;
@@ -267,32 +285,39 @@ impl Run<'_> {
                 continue;
             }
             let mut value = values.next();
+            let mut argument = if is_tuple { format!(" {}", given - values.len()) } else { String::new() };
             if let Some((key, after)) = rest.strip_prefix('(').and_then(|rest| rest.split_once(')')) {
                 (value, rest) = (Some(self.entry(operand, &key.into())?), after);
+                argument = format!(" '{key}'");
             }
             let spec = Spec::parse_percent(&mut rest);
             text += &match value {
                 _ if spec.kind.is_none() => self.fail("ValueError", "incomplete format"),
-                Some(value) => self.percent_field(&value, spec, &format!("%{}", &after[..after.len() - rest.len()])),
-                None => self.fail("TypeError", "not enough arguments for format string"),
+                Some(value) => {
+                    self.percent_field(&value, spec, &format!("%{}", &after[..after.len() - rest.len()]), &argument)
+                }
+                None => self.fail("TypeError", format!("not enough arguments for format string (got {given})")),
             }?;
         }
         // Leftover arguments are an error, unless the operand might be a mapping.
-        if values.next().is_some()
+        if values.len() > 0
             && (is_tuple || self.is_a(operand, "str") || self.lookup(&self.type_of(operand), "__getitem__").is_none())
         {
-            return self.fail("TypeError", "not all arguments converted during string formatting");
+            let counts = format!("required {}, got {given}", given - values.len());
+            return self.fail("TypeError", format!("not all arguments converted during string formatting ({counts})"));
         }
         self.text(text + rest)
     }
 
-    fn percent_field(&mut self, value: &Value, mut spec: Spec, source: &str) -> Outcome<String> {
+    /// Formats one value. `argument` is its position or key, for an error message.
+    fn percent_field(&mut self, value: &Value, mut spec: Spec, source: &str, argument: &str) -> Outcome<String> {
         let primitive = self.memory.unwrapped(value);
         let value = match spec.kind.unwrap_or_default() {
             's' | 'r' | 'a' => self.convert(value, spec.kind.take())?,
             'e' | 'E' | 'f' | 'F' | 'g' | 'G' => Value::Float(self.require_float(value)?),
             kind @ ('d' | 'i' | 'u') if number(&primitive).is_none() && self.special(value, "__int__").is_none() => {
-                return self.type_error(&format!("%{kind} format: a real number is required, not {{}}"), &[value]);
+                let says = format!("format argument{argument}: %{kind} requires a real number, not {{}}");
+                return self.type_error(&says, &[value]);
             }
             'd' | 'i' | 'u' if spec.precision.is_none() => {
                 spec.kind = None;

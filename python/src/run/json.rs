@@ -57,7 +57,11 @@ impl Encoder<'_, '_> {
             Value::Float(number) if self.allow_nan => {
                 numbers::float_repr(*number).replace("inf", "Infinity").replace("nan", "NaN")
             }
-            Value::Float(_) => return self.run.fail("ValueError", "Out of range float values are not JSON compliant"),
+            Value::Float(number) => {
+                let says =
+                    format!("Out of range float values are not JSON compliant: {}", numbers::float_repr(*number));
+                return self.run.fail("ValueError", says);
+            }
             _ => return Ok(None),
         }))
     }
@@ -200,7 +204,10 @@ fn translate(error: &serde_json::Error, text: &str) -> Option<(&'static str, usi
     let (message, before) = match error.to_string().split(" at line").next()? {
         "trailing characters" => ("Extra data", before),
         "key must be a string" => (NAME, before),
-        "trailing comma" if after.starts_with('}') => (NAME, before),
+        "trailing comma" if after.starts_with('}') => {
+            ("Illegal trailing comma before end of object", before.rsplit_once(',')?.0)
+        }
+        "trailing comma" => ("Illegal trailing comma before end of array", before.rsplit_once(',')?.0),
         "EOF while parsing an object" if before.trim_end().ends_with('{') => (NAME, before),
         "EOF while parsing a list" if before.trim_end().ends_with('[') => ("Expecting value", before),
         "expected `:`" => ("Expecting ':' delimiter", before),
@@ -209,7 +216,7 @@ fn translate(error: &serde_json::Error, text: &str) -> Option<(&'static str, usi
         }
         "EOF while parsing a string" => ("Unterminated string starting at", before.rsplit_once('"')?.0),
         "invalid escape" => ("Invalid \\escape", before.rsplit_once('\\')?.0),
-        "expected value" | "expected ident" | "trailing comma" | "invalid number" | "EOF while parsing a value" => {
+        "expected value" | "expected ident" | "invalid number" | "EOF while parsing a value" => {
             ("Expecting value", before.trim_end_matches(|ch: char| ch.is_ascii_alphabetic() || ch == '-'))
         }
         other if other.starts_with("control character") => ("Invalid control character at", before),

@@ -10,16 +10,34 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 impl Run<'_> {
-    /// Converts `value` into a dict or set key. Raises `TypeError` if it is unhashable.
+    /// Converts `value` into a dict key. Raises `TypeError` if it is unhashable.
     #[inline]
     pub fn key(&mut self, value: Value) -> Outcome<Key> {
+        self.key_in(false, value)
+    }
+
+    /// Converts `value` into a key of the dict or set `container`.
+    #[inline]
+    pub fn key_for(&mut self, container: &Value, value: Value) -> Outcome<Key> {
+        self.key_in(matches!(self.memory.object(container), Some(Object::Set(_))), value)
+    }
+
+    #[inline]
+    pub fn key_in(&mut self, is_set: bool, value: Value) -> Outcome<Key> {
         self.charge_steps(u64::from(value.weight() / 4))?;
-        if value.is_key() { Ok(Key(value)) } else { self.object_key(value) }
+        if value.is_key() { Ok(Key(value)) } else { self.object_key(is_set, value) }
     }
 
     #[inline(never)]
-    fn object_key(&mut self, value: Value) -> Outcome<Key> {
-        Ok(Key(Value::Keyed(Rc::new([self.canonical(&value)?, value]))))
+    fn object_key(&mut self, is_set: bool, value: Value) -> Outcome<Key> {
+        match self.canonical(&value) {
+            Ok(canonical) => Ok(Key(Value::Keyed(Rc::new([canonical, value])))),
+            Err(ref error) if let Some(reason) = error.type_error_message() => {
+                let role = if is_set { "set element" } else { "dict key" };
+                self.type_error(&format!("cannot use '{{}}' as a {role} ({reason})"), &[&value])
+            }
+            Err(error) => Err(error),
+        }
     }
 
     fn canonical(&mut self, value: &Value) -> Outcome<Value> {

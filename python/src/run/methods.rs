@@ -98,14 +98,10 @@ impl Run<'_> {
             count += i64::from(run.equal(&other, value)?);
             Ok(count > 0 && name != "count")
         })?;
-        match (name, found, object) {
-            ("count", ..) => Ok(Value::Int(count)),
-            ("index", true, _) => Ok(Value::Int(index)),
-            (_, true, _) => self.remove_entry(object, &Value::Int(index)).map(|_| Value::None),
-            ("index", _, Value::Object(_)) => {
-                let value = self.repr(value)?;
-                self.fail("ValueError", format!("{value} is not in list"))
-            }
+        match (name, found) {
+            ("count", _) => Ok(Value::Int(count)),
+            ("index", true) => Ok(Value::Int(index)),
+            (_, true) => self.remove_entry(object, &Value::Int(index)).map(|_| Value::None),
             _ => self.fail("ValueError", format!("{0}.{name}(x): x not in {0}", self.type_name(object))),
         }
     }
@@ -164,7 +160,7 @@ impl Run<'_> {
             index += 1;
             let element = "dictionary update sequence element";
             if !run.is_iterable(&pair) {
-                return run.fail("TypeError", format!("cannot convert {element} #{index} to a sequence"));
+                return run.fail("TypeError", "object is not iterable");
             }
             match <[Value; 2]>::try_from(run.items(&pair)?) {
                 Ok([key, value]) => run.insert(dict, key, value),
@@ -249,7 +245,7 @@ impl Run<'_> {
         let mut set = Dict::default();
         set.reserve(values.len().min(64));
         for value in values {
-            set.insert(self.key(value)?, Value::None);
+            set.insert(self.key_in(true, value)?, Value::None);
         }
         self.new_object(Object::Set(set))
     }

@@ -34,6 +34,18 @@ fn remainder(a: f64, b: f64) -> f64 {
     }
 }
 
+/// Adds floats with Neumaier's compensation for rounding, as `sum()` does.
+pub(super) fn compensated_sum(mut sum: f64, numbers: impl Iterator<Item = f64>) -> f64 {
+    let mut error = 0.0;
+    for number in numbers {
+        let rounded = sum + number;
+        error += if sum.abs() >= number.abs() { (sum - rounded) + number } else { (number - rounded) + sum };
+        sum = rounded;
+    }
+    // Keep the sign of a zero, and do not turn an infinite sum into NaN.
+    if error != 0.0 && error.is_finite() { sum + error } else { sum }
+}
+
 /// Applies an operator to two integers. Returns `None` on overflow. The caller handles `/` and division by zero.
 pub(super) fn whole(operator: Operator, a: i64, b: i64) -> Option<i64> {
     match operator {

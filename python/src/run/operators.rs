@@ -163,9 +163,7 @@ impl Run<'_> {
 
     fn whole(&mut self, operator: Operator, a: i64, b: i64, truths: bool) -> Outcome<Value> {
         match (operator, b) {
-            (Operator::Divide, 0) => self.fail("ZeroDivisionError", "division by zero"),
-            (Operator::FloorDivide, 0) => self.fail("ZeroDivisionError", "integer division or modulo by zero"),
-            (Operator::Remainder, 0) => self.fail("ZeroDivisionError", "integer modulo by zero"),
+            (Operator::FloorDivide | Operator::Remainder, 0) => self.fail("ZeroDivisionError", "division by zero"),
             (Operator::Divide, _) | (Operator::Power, ..0) => self.float(operator, a as f64, b as f64),
             (Operator::ShiftLeft | Operator::ShiftRight, ..0) => self.fail("ValueError", "negative shift count"),
             _ => match numbers::whole(operator, a, b) {
@@ -187,10 +185,8 @@ impl Run<'_> {
                 self.fail("OverflowError", "(34, 'Numerical result out of range')")
             }
             (Some(number), _) => Ok(Value::Float(number)),
-            (None, Operator::Power) => self.fail("ZeroDivisionError", "0.0 cannot be raised to a negative power"),
-            (None, Operator::Remainder) => self.fail("ZeroDivisionError", "float modulo"),
-            (None, Operator::FloorDivide) => self.fail("ZeroDivisionError", "float floor division by zero"),
-            (None, _) => self.fail("ZeroDivisionError", "float division by zero"),
+            (None, Operator::Power) => self.fail("ZeroDivisionError", "zero to a negative power"),
+            (None, _) => self.fail("ZeroDivisionError", "division by zero"),
         }
     }
 

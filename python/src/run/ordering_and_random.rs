@@ -55,7 +55,7 @@ impl Run<'_> {
             }
         }
         let best = best.map(|(value, _)| value).or_else(|| args.keyword("default").cloned());
-        best.map_or_else(|| self.fail("ValueError", format!("{name}() arg is an empty sequence")), Ok)
+        best.map_or_else(|| self.fail("ValueError", format!("{name}() iterable argument is empty")), Ok)
     }
 
     /// Returns a random integer in `0..limit`.
@@ -77,7 +77,7 @@ impl Run<'_> {
                 let chosen = (u128::from(self.host.random()) * span as u128) >> 64;
                 Ok(Value::Int((i128::from(min) + chosen as i128) as i64))
             }
-            _ => self.fail("ValueError", "empty range for randrange()"),
+            (min, max) => self.fail("ValueError", format!("empty range in randint({min}, {max})")),
         }
     }
 

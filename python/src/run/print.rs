@@ -19,7 +19,7 @@ impl Run<'_> {
         match self.call_special(value, method, arguments)?.map(|text| self.memory.unwrapped(&text)) {
             None => Ok(None),
             Some(Value::Text(text)) => self.charge_steps(text.len() as u64 / 128).map(|()| Some(text.to_string())),
-            Some(other) => self.type_error(&format!("{method} returned non-string (type {{}})"), &[&other]),
+            Some(other) => self.type_error(&format!("{{}}.{method}() must return a str, not {{}}"), &[value, &other]),
         }
     }
 

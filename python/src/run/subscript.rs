@@ -104,7 +104,7 @@ impl Run<'_> {
 
     /// Adds an entry to a dict or a set.
     pub fn insert(&mut self, dict: &Value, key: Value, value: Value) -> Outcome<()> {
-        let key = self.key(key)?;
+        let key = self.key_for(dict, key)?;
         self.charge_memory(key.0.weight() + value.weight() + 1)?;
         if let Some(entries) = self.memory.entries_mut(dict) {
             entries.insert(key, value);
@@ -114,7 +114,7 @@ impl Run<'_> {
 
     /// Removes an entry from a dict or a set, and returns its value.
     pub fn take_entry(&mut self, dict: &Value, key: &Value) -> Outcome<Option<Value>> {
-        let key = self.key(key.clone())?;
+        let key = self.key_for(dict, key.clone())?;
         let Some(entries) = self.memory.entries_mut(dict) else { return Ok(None) };
         let Some((index, _, value)) = entries.shift_remove_full(&key) else { return Ok(None) };
         let shifted = entries.len() - index;
@@ -165,12 +165,14 @@ impl Run<'_> {
             (Value::Text(_) | Value::Bytes(_) | Value::Tuple(_), _) | (_, Some(Object::List(_) | Object::Range(_))) => {
                 self.length(&sequence)?
             }
-            (_, Some(Object::Dict(_))) => return self.fail("TypeError", "unhashable type: 'slice'"),
+            (_, Some(Object::Dict(_))) => {
+                return self.unsupported("a slice as a dict key", "Slice list(...) of the dict");
+            }
             _ => return self.type_error("'{}' object is not subscriptable", &[object]),
         };
         let numbers = bounds.each_ref().map(|bound| whole(&self.memory.unwrapped(bound)));
         if numbers.iter().zip(bounds).any(|(number, bound)| number.is_none() && !matches!(bound, Value::None)) {
-            return self.fail("TypeError", "slice indices must be integers or None or have an __index__ method");
+            return self.fail("TypeError", "slice indices must be integers or have an __index__ method");
         }
         let step = numbers[2].unwrap_or(1);
         if step == 0 {

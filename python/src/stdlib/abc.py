@@ -17,5 +17,5 @@ def _find_abstract_methods(cls):
 def _is_abstract(member): return getattr(member, "__isabstractmethod__", False)
 
 def _reject(cls):
-    methods = f"method{'s' * (len(cls._abstract_) > 1)} {', '.join(cls._abstract_)}"
-    raise TypeError(f"Can't instantiate abstract class {cls.__name__} with abstract {methods}")
+    methods = f"method{'s' * (len(cls._abstract_) > 1)} {', '.join(map(repr, cls._abstract_))}"
+    raise TypeError(f"Can't instantiate abstract class {cls.__name__} without an implementation for abstract {methods}")

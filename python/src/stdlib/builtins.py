@@ -26,6 +26,8 @@ def iter(function, sentinel):
 def pow(base, exp, mod=None):
     if mod is None:
         return base ** exp
+    if _lookup(type(base), "__pow__") or _lookup(type(exp), "__rpow__"):
+        _refuse("pow() with three arguments on an object")
     if _index(mod) == 0:
         raise ValueError("pow() 3rd argument cannot be 0")
     if _index(exp) < 0:

@@ -11,7 +11,7 @@ class defaultdict(dict):
 
 class OrderedDict(dict):
     def __init__(self, /, *args, **kwargs): OrderedDict.update(self, *args, **kwargs)
-    def __repr__(self): return f"{type(self).__name__}({list(self.items()) or ''})"
+    def __repr__(self): return f"{type(self).__name__}({dict(self) or ''})"
     def __or__(self, other): return type(self)({**self, **other}) if isinstance(other, dict) else NotImplemented
     def __ror__(self, other): return type(self)({**other, **self}) if isinstance(other, dict) else NotImplemented
     def copy(self): return type(self)(self)
@@ -98,10 +98,12 @@ class Counter(dict):
     def __sub__(self, other): return self._combine(other, operator.sub)
     def __or__(self, other): return self._combine(other, max)
     def __and__(self, other): return self._combine(other, min)
+    def __xor__(self, other): return self._combine(other, _distance)
     def __iadd__(self, other): return self._apply(other.items(), operator.add)
     def __isub__(self, other): return self._apply(other.items(), operator.sub)
     def __ior__(self, other): return self._apply(other.items(), max)
     def __iand__(self, other): return self._apply([(key, other[key]) for key in self], min)
+    def __ixor__(self, other): return self._apply([(key, b) for key, _, b in self._pairs(other)], _distance)
     def __pos__(self): return self + Counter()
     def __neg__(self): return Counter() - self
     def __eq__(self, other): return self._compare(other, operator.eq)
@@ -109,6 +111,8 @@ class Counter(dict):
     def __ge__(self, other): return self._compare(other, operator.ge)
     def __lt__(self, other): return self <= other and self != other
     def __gt__(self, other): return self >= other and self != other
+
+def _distance(a, b): return abs(a - b)
 
 class deque(_Mutable):
     _maxlen = None
@@ -127,7 +131,12 @@ class deque(_Mutable):
     def copy(self): return copy.copy(self)
     def count(self, item): return _base(self).count(item)
     def reverse(self): _base(self).reverse()
-    def remove(self, item): del self[self.index(item)]
+
+    def remove(self, item):
+        if item not in self:
+            raise ValueError("deque.remove(x): x not in deque")
+        _base(self).remove(item)
+
     def pop(self): return (_base(self) or _empty_deque()).pop()
     def popleft(self): return (_base(self) or _empty_deque()).pop(0)
     def __eq__(self, other): return isinstance(other, deque) and _base(self) == _base(other)
@@ -169,7 +178,7 @@ class deque(_Mutable):
 
     def index(self, item, *span):
         if item not in self:
-            raise ValueError(f"{item!r} is not in deque")
+            raise ValueError("deque.index(x): x not in deque")
         return _base(self).index(item, *span)
 
     def insert(self, index, item):
@@ -211,7 +220,7 @@ class _NamedTuple(tuple):
 
     def _replace(self, /, **changes):
         if unknown := [name for name in changes if name not in self._fields]:
-            raise ValueError(f"Got unexpected field names: {unknown}")
+            raise TypeError(f"Got unexpected field names: {unknown}")
         return self._make((self._asdict() | changes).values())
 
     def __repr__(self):

@@ -9,13 +9,13 @@ class Field:
     _marker = ""
     default = default_factory = kw_only = MISSING
     init = repr = compare = True
-    name = hash = None
+    name = hash = doc = None
     @property
     def metadata(self): return {}
 
 def field(**options):
     for name in options:
-        if name not in ("default", "default_factory", "init", "repr", "hash", "compare", "metadata", "kw_only"):
+        if name not in ("default", "default_factory", "init", "repr", "hash", "compare", "metadata", "kw_only", "doc"):
             raise TypeError(f"field() got an unexpected keyword argument '{name}'")
     if "default" in options and "default_factory" in options:
         raise ValueError("cannot specify both default and default_factory")
@@ -89,7 +89,7 @@ def _initializer(cls, positional, assign):
     optional = [name for name, f in declared.items() if f.default is not MISSING or f.default_factory is not MISSING]
     for before, name in zip(positional, positional[1:]):
         if before in optional and name not in optional:
-            raise TypeError(f"non-default argument '{name}' follows default argument")
+            raise TypeError(f"non-default argument '{name}' follows default argument '{before}'")
     has_post_init = hasattr(cls, "__post_init__")
 
     def __init__(self, /, *args, **kwargs):

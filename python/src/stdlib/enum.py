@@ -15,8 +15,10 @@ class EnumType(type):
             raise AttributeError(f"cannot reassign member '{name}'")
         _set(cls, name, value)
 
-    def __call__(cls, value, names=None):
-        if names is not None:
+    def __call__(cls, value, names=None, *values):
+        if names is not None and cls._members_:
+            value = (value, names, *values)
+        elif names is not None:
             names = names.replace(",", " ").split() if isinstance(names, str) else names
             if not isinstance(names, dict):
                 names = dict((name, auto()) if isinstance(name, str) else name for name in names)
@@ -31,7 +33,7 @@ class EnumType(type):
 class Enum:
     _metaclass_ = EnumType
     _members_ = ()
-    _unsupported = "_member_map_ _member_names_"
+    _unsupported = "_add_alias_ _add_value_alias_ _member_map_ _member_names_"
 
     def __init_subclass__(cls):
         if cls._members_:
@@ -45,6 +47,8 @@ class Enum:
             cls.__str__ = Enum.__str__
         for name, value in body.items():
             is_reserved = name[0] == name[-1] == "_" or name.startswith(f"_{cls.__name__}__")
+            if isinstance(value, type) and value.__qualname__ == f"{cls.__qualname__}.{name}":
+                continue
             if not (is_reserved or isinstance(value, types.function) or _lookup(type(value), "__get__")):
                 members[name] = _member(cls, name, value, [member._value_ for member in members.values()])
                 _set(cls, name, members[name])

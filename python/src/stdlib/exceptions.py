@@ -17,6 +17,8 @@ class BaseException:
 
     def __init__(self, *args, **kwargs):
         if kwargs:
+            if isinstance(self, (AttributeError, ImportError, NameError)):
+                _refuse(f"a keyword argument of {type(self).__name__}()")
             raise TypeError(f"{type(self).__name__}() takes no keyword arguments")
         _set(self, "args", args)
 

@@ -1,7 +1,7 @@
 """Higher-order functions and decorators."""
 
-def reduce(function, items, result=_MISSING):
-    items = iter(items)
+def reduce(function, items, /, initial=_MISSING):
+    items, result = iter(items), initial
     if result is _MISSING and (result := next(items, _MISSING)) is _MISSING:
         raise TypeError("reduce() of empty iterable with no initial value")
     for item in items:
@@ -21,6 +21,7 @@ def wraps(wrapped): return lambda wrapper: update_wrapper(wrapper, wrapped)
 class partial:
     def __init__(self, func, /, *args, **keywords): self.func, self.args, self.keywords = func, args, keywords
     def __call__(self, /, *args, **keywords): return self.func(*self.args, *args, **self.keywords | keywords)
+    def __get__(self, instance, owner=None): return self if instance is None else _bound(self, instance)
 
 def lru_cache(maxsize=128, typed=False):
     if callable(maxsize):

@@ -67,13 +67,21 @@ class _Filterer:
     filters = ()
     _unsupported = "removeFilter"
     def addFilter(self, filter): self.filters = [*self.filters, filter]
-    def filter(self, record): return not self.filters or all(getattr(f, "filter", f)(record) for f in self.filters)
+
+    def filter(self, record):
+        return (not self.filters or all(_accepts(getattr(f, "filter", f), record) for f in self.filters)) and record
 
     def setLevel(self, level):
         number = getLevelName(level) if isinstance(level, str) else _index(level)
         if isinstance(number, str):
             raise ValueError(f"Unknown level: {level!r}")
         self.level = number
+
+def _accepts(filter, record):
+    result = filter(record)
+    if isinstance(result, LogRecord) and result is not record:
+        _refuse("a logging filter that replaces the record", "Change the record in place")
+    return result
 
 class Filter:
     def __init__(self, name=""): self.name = name

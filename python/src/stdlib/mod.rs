@@ -11,6 +11,9 @@
 //! * `_native` lists a primitive class's methods that are written in Rust. A `def` with the name of a native function
 //!   or method handles the arguments that the native one does not.
 //! * `_unsupported` lists names that only CPython has. Using one is an `UnsupportedFeature`, not an `AttributeError`.
+//! * Saved digests contain the positions of definitions, including lambdas and generator expressions. List a new
+//!   definition in `ADDED`, and neither remove nor reorder the others. They also contain the variables of closures
+//!   and generators, and the attributes of instances.
 
 pub(crate) mod advice;
 
@@ -75,11 +78,35 @@ const STABLE: &str = "abs all any bool checksum choice choices chr collections c
     math.sqrt max min next ord pow print randint random random_peers randrange range repr reversed round sample send \
     set shuffle sorted str sum time time.monotonic time.sleep time.time tuple type uniform zip";
 
+/// The definitions that release 0.2.13 did not have. Digests skip them, and all that they contain, when they count IDs.
+const ADDED: &str = "collections.Counter.__ixor__ collections.Counter.__xor__ collections._distance \
+    functools.partial.__get__ int.is_integer logging._accepts";
+
+fn is_added(path: &str) -> bool {
+    let contains = |added: &str| path.strip_prefix(added).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
+    ADDED.split(' ').any(contains)
+}
+
+/// Returns `id` without counting the `added` ones, which are in ascending order. Returns `None` for one of those.
+fn released_id(id: u16, added: &[u16]) -> Option<u16> {
+    added.binary_search(&id).err().map(|earlier| id - earlier as u16)
+}
+
+/// Returns the index that a function has in digests, or `None` if it is one of the [`ADDED`] ones.
+pub(crate) fn released_code(code: u16) -> Option<u16> {
+    LIBRARY.with(|library| released_id(code, &library.added_codes))
+}
+
+/// Returns the ID that an item has in digests, or `None` if it is one of the [`ADDED`] ones.
+pub(crate) fn released_item(id: u16) -> Option<u16> {
+    LIBRARY.with(|library| released_id(id, &library.added_items))
+}
+
 pub(crate) fn is_module(name: &str) -> bool {
     MODULES.iter().any(|(module, _)| *module == name)
 }
 
-/// Whether CPython 3.11 has this top-level module, according to the public names in its `sys.stdlib_module_names`.
+/// Whether CPython 3.15 has this top-level module, according to the public names in its `sys.stdlib_module_names`.
 pub(crate) fn is_in_cpython(name: &str) -> bool {
     include_str!("cpython_modules.txt").split_whitespace().any(|module| module == name)
 }
@@ -132,6 +159,9 @@ pub(crate) struct Library {
     items: Vec<Item>,
     /// Every definition, by its dotted name.
     names: Dict,
+    /// The code indices and item IDs of the [`ADDED`] definitions.
+    added_codes: Vec<u16>,
+    added_items: Vec<u16>,
 }
 
 impl Library {
@@ -231,11 +261,15 @@ impl Library {
             let parsed = parse(source, &library, origin)
                 .and_then(|mut parsed| scope::resolve(&mut parsed, origin).map(|()| parsed))
                 .unwrap_or_else(|fault| panic!("module '{module}': {fault}"));
+            let added = parsed.codes.iter().zip(code..).filter(|(code, _)| is_added(&join(module, &code.qualified)));
+            library.added_codes.extend(added.map(|(_, index)| index));
             library.codes.extend(parsed.codes);
             globals.extend(parsed.names.into_iter().map(|name| (*module, name)));
             Linker { library: &mut library, globals: &globals }.body(module, code);
         }
         library.constants = globals.iter().map(|(module, name)| library.global(module, name)).collect();
+        let added = library.items.iter().zip(0..).filter(|(item, _)| is_added(&item.class.name));
+        library.added_items = added.map(|(_, id)| id).collect();
         library
     }
 

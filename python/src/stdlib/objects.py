@@ -89,7 +89,7 @@ def _check_slot(cls, name):
         if base is BaseException or "__main__" in _describe(base):
             if name in base.__dict__.get("__slots__", [name]):
                 return
-    raise AttributeError(f"'{cls.__name__}' object has no attribute '{name}'")
+    raise AttributeError(f"'{cls.__name__}' object has no attribute '{name}' and no __dict__ for setting new attributes")
 
 class staticmethod:
     def __init__(self, function): self.__func__ = function

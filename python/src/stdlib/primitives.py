@@ -28,8 +28,9 @@ class _Mutable(_Indexed, _Generic):
 
 class int(_Value):
     _native = ""
-    _unsupported = "as_integer_ratio conjugate denominator imag is_integer numerator real"
+    _unsupported = "as_integer_ratio conjugate denominator imag numerator real"
     def __new__(cls, *args): return _new(cls, int(*args))
+    def is_integer(self): return True
     def bit_length(self): return len(f"{+self:b}".lstrip("-0"))
     def bit_count(self): return f"{+self:b}".count("1")
 

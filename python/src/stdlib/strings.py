@@ -143,7 +143,7 @@ class bytes(_Indexed, _Final):
     def fromhex(text):
         text = "".join(text.split())
         if len(text) % 2:
-            raise ValueError(f"non-hexadecimal number found in fromhex() arg at position {len(text)}")
+            raise ValueError("fromhex() arg must contain an even number of hexadecimal digits")
         return bytes([int(text[at:at + 2], 16) for at in range(0, len(text), 2)])
 
 def _affixes(affix): return tuple(map(_latin1, _as_tuple(affix)))

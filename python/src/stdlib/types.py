@@ -26,7 +26,7 @@ _TRACEBACK = traceback()
 
 class SimpleNamespace:
     __hash__ = None
-    def __init__(self, /, **attributes): self.__dict__.update(attributes)
+    def __init__(self, mapping=(), /, **attributes): self.__dict__.update(mapping, **attributes)
     def __eq__(self, other): return vars(self) == vars(other) if isinstance(other, SimpleNamespace) else NotImplemented
 
     def __repr__(self):
