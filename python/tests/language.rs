@@ -239,3 +239,17 @@ fn hints_suggest_only_what_a_program_can_use() {
         assert!(says(program).contains(hint), "{}", says(program));
     }
 }
+
+#[test]
+fn advice_is_about_the_unsupported_function_and_not_its_module() {
+    for program in ["from statistics import median\nmedian([])", "import statistics\nstatistics.median([])"] {
+        let message = says(program);
+        assert!(message.contains("'statistics.median' is not supported. Sort the values"), "{message}");
+        let formula = message.split_once(" use ").unwrap().1;
+        prints(&format!("for xs in [1.0, 1.1, 9.0], [1, 2, 4, 9]: print({formula})"), &["1.1", "3.0"]);
+    }
+    for name in ["statistics.mode", "threading.local", "numpy.zeros"] {
+        let message = says(&format!("import numpy, statistics, threading\n{name}()"));
+        assert_eq!(message, format!("line 2: UnsupportedFeature: '{name}' is not supported"));
+    }
+}

@@ -16,8 +16,8 @@ fn digest(memory: &Memory) -> u64 {
 #[test]
 fn except_cannot_catch_unsupported_features_or_exceeded_limits() {
     for (statement, named) in [
-        ("import uuid; uuid.uuid4()", "'uuid' is not supported"),
-        ("from datetime import datetime as d; d.now()", "'datetime.datetime'"),
+        ("import uuid; uuid.uuid4()", "'uuid.uuid4' is not supported"),
+        ("from datetime import datetime as d; d.now()", "'datetime.datetime.now'"),
         ("import threading; threading.Thread()", "'threading.Thread'"),
         ("import threading; l = threading.Lock(); l.acquire(); l.acquire()", "deadlock"),
         ("import logging; logging.basicConfig(filename='a')", "basicConfig(filename=...)"),

@@ -227,7 +227,10 @@ impl Run<'_> {
     }
 
     fn postfix(&mut self, object: &Expr, trailers: &[Trailer], frame: &mut Frame) -> Outcome<Value> {
-        let mut value = self.expression(object, frame)?;
+        let mut value = match self.expression(object, frame) {
+            Ok(value) => value,
+            Err(error) => return self.refuse_member(object, trailers, frame).and(Err(error)),
+        };
         for trailer in trailers {
             value = match trailer {
                 Trailer::Call(arguments, line) => {
@@ -254,6 +257,22 @@ impl Run<'_> {
             };
         }
         Ok(value)
+    }
+
+    /// Fails with the full name, such as `statistics.median`, if `object` is an unsupported module.
+    #[cold]
+    fn refuse_member(&self, object: &Expr, trailers: &[Trailer], frame: &Frame) -> Outcome<()> {
+        let Expr::Name(place) = object else { return Ok(()) };
+        let Value::Missing(module) = self.variable(*place, frame) else { return Ok(()) };
+        let mut path = module.to_string();
+        for trailer in trailers {
+            let (Trailer::Attribute(name) | Trailer::Method(name, ..)) = trailer else { break };
+            path = format!("{path}.{name}");
+            if matches!(trailer, Trailer::Method(..)) {
+                break;
+            }
+        }
+        self.unsupported_name(&path).map(drop)
     }
 
     /// Evaluates the start, stop and step of a slice. An omitted part is Python's `None`.

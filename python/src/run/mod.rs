@@ -204,8 +204,10 @@ impl<'a> Run<'a> {
         Ok(text)
     }
 
-    fn read(&mut self, place: Place, frame: &Frame) -> Outcome<Value> {
-        let value = match place {
+    /// Returns what a variable holds, which may be no usable value.
+    #[inline]
+    fn variable<'s>(&'s self, place: Place, frame: &'s Frame) -> &'s Value {
+        match place {
             Place::Local(local) => match &frame[usize::from(local)] {
                 Value::Shared(variable) => match &self.memory.heap[*variable as usize] {
                     Object::Variable(value) => value,
@@ -218,7 +220,11 @@ impl<'a> Run<'a> {
                 value => value,
             },
             Place::Library(index) => &self.library.constants[usize::from(index)],
-        };
+        }
+    }
+
+    fn read(&mut self, place: Place, frame: &Frame) -> Outcome<Value> {
+        let value = self.variable(place, frame);
         match (value, place) {
             (Value::Unset, Place::Local(local)) => self.unset(local),
             (Value::Unset, Place::Global(name)) => self.unknown(name),
