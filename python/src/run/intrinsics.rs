@@ -3,7 +3,7 @@
 use super::builtins::{Builtin, builtins};
 use super::{Args, Outcome, Run};
 use crate::tree::Operator;
-use crate::value::{Dict, Object, Value};
+use crate::value::{Dict, Key, Object, Value, same};
 use blake2::digest::block_api::{Buffer, VariableOutputCore};
 use sha2::Digest;
 
@@ -13,6 +13,7 @@ pub(super) const INTRINSICS: &[Builtin] = builtins! {
     "_annotations", 1..=1, |run, args| run.annotations(&args[0]);
     "_base", 1..=1, |run, args| Ok(run.memory.unwrapped(&args[0]));
     "_base_item", 2..=2, |run, args| run.base_item(&args[0], &args[1]);
+    "_bind_fields", 5..=5, |run, args| run.bind_fields(args);
     "_bound", 2..=2, |run, args| run.new_object(Object::Method(args[1].clone(), "".into(), args[0].clone()));
     "_describe", 1..=1, |run, args| run.text(run.describe(&args[0]));
     "_factory", 1..=2, |run, args| Ok(run.default_factory(args));
@@ -60,6 +61,19 @@ impl Run<'_> {
             dict.define(name, (*marker).into());
         }
         self.new_object(Object::Dict(dict))
+    }
+
+    /// Implements `_bind_fields(positional, names, optional, args, kwargs)`. Returns the arguments of a generated
+    /// constructor by name, or `None` if they do not fit its parameters.
+    fn bind_fields(&mut self, args: &[Value]) -> Outcome<Value> {
+        let (positional, names, optional) = (self.items(&args[0])?, self.items(&args[1])?, self.items(&args[2])?);
+        let (given, keywords) = (self.items(&args[3])?, self.dict_of(&args[4])?.entries);
+        self.charge_steps(names.len() as u64 * optional.len() as u64 / 512)?;
+        let count = given.len() + keywords.len();
+        let values: Dict = positional.into_iter().map(Key).zip(given).chain(keywords).collect();
+        let (bound, absent): (Vec<_>, Vec<_>) = names.into_iter().map(Key).partition(|name| values.contains_key(name));
+        let fits = bound.len() == count && absent.iter().all(|name| optional.iter().any(|other| same(&name.0, other)));
+        if fits { self.new_object(Object::Dict(values)) } else { Ok(Value::None) }
     }
 
     /// Returns the factory of a `defaultdict`, after setting it if one is given.

@@ -79,7 +79,7 @@ const STABLE: &str = "abs all any bool checksum choice choices chr collections c
     set shuffle sorted str sum time time.monotonic time.sleep time.time tuple type uniform zip";
 
 /// The definitions that release 0.2.13 did not have. Digests skip them, and all that they contain, when they count IDs.
-const ADDED: &str = "collections.Counter.__ixor__ collections.Counter.__xor__ collections._distance \
+const ADDED: &str = "_bind_fields collections.Counter.__ixor__ collections.Counter.__xor__ collections._distance \
     functools.partial.__get__ int.is_integer logging._accepts";
 
 fn is_added(path: &str) -> bool {

@@ -126,6 +126,8 @@ class property:
 
 def _bind(function, positional, names, optional, args, kwargs):
     """Binds the arguments of a generated constructor. Returns those that were given, by name."""
+    if (values := _bind_fields(positional, names, optional, args, kwargs)) is not None:
+        return values
     if len(args) > len(positional):
         most, least = len(positional) + 1, 1 + sum(name not in optional for name in positional)
         takes = f"{most if least == most else f'from {least} to {most}'} positional argument{'s' * (most > 1)}"
@@ -136,10 +138,8 @@ def _bind(function, positional, names, optional, args, kwargs):
             raise TypeError(f"{function}() got multiple values for argument '{name}'")
         if name not in names:
             raise TypeError(f"{function}() got an unexpected keyword argument '{name}'")
-    values.update(kwargs)
-    if len(values) < len(names) and (missing := [name for name in names if not (name in values or name in optional)]):
-        kind = "positional" if missing[0] in positional else "keyword-only"
-        *others, last = map(repr, missing)
-        listed = f"s: {', '.join(others)}{',' * (len(others) > 1)} and {last}" if others else f": {last}"
-        raise TypeError(f"{function}() missing {len(missing)} required {kind} argument{listed}")
-    return values
+    missing = [name for name in names if not (name in values or name in kwargs or name in optional)]
+    kind = "positional" if missing[0] in positional else "keyword-only"
+    *others, last = map(repr, missing)
+    listed = f"s: {', '.join(others)}{',' * (len(others) > 1)} and {last}" if others else f": {last}"
+    raise TypeError(f"{function}() missing {len(missing)} required {kind} argument{listed}")
