@@ -49,3 +49,17 @@ fn wrong_programs_fail_for_their_real_reason() {
         Some(says.unwrap_or("passed".into())).filter(|says| !says.contains(reason))
     });
 }
+
+/// The first two send all that they know in every message, which exceeds the byte budget however it is written.
+#[test]
+#[ignore = "slow"]
+fn a_score_depends_on_neither_the_version_of_python_nor_the_style() {
+    for (name, expected) in
+        [("new-syntax-called-invalid", 11), ("new-library-called-mistake", 11), ("dataclass-costs-steps", 12)]
+    {
+        let program = std::fs::read_to_string(format!("{FOLDER}/../python/{name}.py")).expect(name);
+        let results = assignment("anti-entropy").tests.into_iter().map(|test| test.grade(&program, 2, SEED));
+        let passed = results.filter(|result| result.as_ref().is_ok_and(|result| result.failure.is_none()));
+        assert_eq!(passed.count(), expected, "{name}");
+    }
+}
