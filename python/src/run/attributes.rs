@@ -17,6 +17,14 @@ const TRACKED_SPECIALS: &str = "__call__ __contains__ __dataclass_fields__ __dic
 impl Run<'_> {
     /// Evaluates `object.name(...)`, without creating a bound method where possible.
     pub fn method(&mut self, object: &Value, name: &str, args: Args) -> Outcome<Value> {
+        // Nearly every program calls `get` for each entry of each message.
+        if let ("get", [key, default], Some(Object::Dict(_))) = (name, &args[..], self.memory.object(object))
+            && args.named.is_empty()
+        {
+            let value = self.find_entry(object, key)?.unwrap_or_else(|| default.clone());
+            recycle(args.plain);
+            return Ok(value);
+        }
         if let Some(class) = self.memory.instance(object).map(|instance| instance.class.clone()) {
             if let Some(result) = self.collection_method(object, name, &args)? {
                 return Ok(result);

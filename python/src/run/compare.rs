@@ -46,11 +46,21 @@ impl Run<'_> {
     }
 
     /// Returns the value of a comparison. A special method such as `__eq__` may return anything.
+    #[inline]
     pub fn rich_compare(&mut self, comparison: Comparison, a: &Value, b: &Value) -> Outcome<Value> {
+        let is_ordering =
+            !matches!(comparison, Comparison::In | Comparison::NotIn | Comparison::Is | Comparison::IsNot);
+        match (a, b) {
+            (Value::Int(a), Value::Int(b)) if is_ordering => Ok(Value::Bool(holds(comparison, Some(a.cmp(b))))),
+            _ => self.compare_other(comparison, a, b),
+        }
+    }
+
+    #[inline(never)]
+    fn compare_other(&mut self, comparison: Comparison, a: &Value, b: &Value) -> Outcome<Value> {
         Ok(Value::Bool(match (comparison, a, b) {
             (Comparison::In | Comparison::NotIn, ..) => self.contains(b, a)? == (comparison == Comparison::In),
             (Comparison::Is | Comparison::IsNot, ..) => is(a, b) == (comparison == Comparison::Is),
-            (_, Value::Int(a), Value::Int(b)) => holds(comparison, Some(a.cmp(b))),
             (_, Value::Text(a), Value::Text(b)) | (_, Value::Bytes(a), Value::Bytes(b)) => {
                 self.charge_steps(a.len().min(b.len()) as u64 / 512)?;
                 holds(comparison, Some(a.cmp(b)))

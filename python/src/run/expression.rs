@@ -15,8 +15,25 @@ impl Run<'_> {
         }
     }
 
-    /// Evaluates an expression that has parts. It is separate so that a name or a constant needs no large stack frame.
-    #[inline(never)]
+    /// Does what [`Self::expression`] does, without a call for the commonest operands. Only the hottest code uses it,
+    /// because each use adds to the page's size.
+    #[inline(always)]
+    fn operand(&mut self, expression: &Expr, frame: &mut Frame) -> Outcome<Value> {
+        let value = match expression {
+            Expr::Constant(value) => value,
+            Expr::Name(place) => self.variable(*place, frame),
+            _ => return self.nested_expression(expression, frame),
+        };
+        match value {
+            Value::Int(number) => Ok(Value::Int(*number)),
+            Value::Object(place) => Ok(Value::Object(*place)),
+            Value::Text(text) => Ok(Value::Text(text.clone())),
+            _ => self.expression(expression, frame),
+        }
+    }
+
+    /// Evaluates an expression that has parts. Its callees are separate, so that each has a small stack frame.
+    #[inline]
     fn nested_expression(&mut self, expression: &Expr, frame: &mut Frame) -> Outcome<Value> {
         self.deeper()?;
         let value = match expression {
@@ -27,6 +44,7 @@ impl Run<'_> {
         value
     }
 
+    #[inline(never)]
     fn compound(&mut self, expression: &Expr, frame: &mut Frame) -> Outcome<Value> {
         match expression {
             Expr::Chain(first, links) => {
@@ -38,12 +56,12 @@ impl Run<'_> {
                 Ok(value)
             }
             Expr::Compare(first, others) => {
-                let (mut left, mut result) = (self.expression(first, frame)?, Value::Bool(true));
+                let (mut left, mut result) = (self.operand(first, frame)?, Value::Bool(true));
                 for (index, (comparison, right)) in others.iter().enumerate() {
                     if index > 0 && !self.truth(&result)? {
                         break;
                     }
-                    let right = self.expression(right, frame)?;
+                    let right = self.operand(right, frame)?;
                     result = self.rich_compare(*comparison, &left, &right)?;
                     if let Some(tracer) = &mut self.tracer {
                         tracer.compared(&left, *comparison, &right);
@@ -140,7 +158,7 @@ impl Run<'_> {
                 let list = self.expression(list, frame)?;
                 values.extend(self.items(&list)?);
             } else {
-                values.push(self.expression(part, frame)?);
+                values.push(self.operand(part, frame)?);
             }
         }
         Ok(())
@@ -226,8 +244,9 @@ impl Run<'_> {
         Ok(named)
     }
 
+    #[inline(never)]
     fn postfix(&mut self, object: &Expr, trailers: &[Trailer], frame: &mut Frame) -> Outcome<Value> {
-        let mut value = match self.expression(object, frame) {
+        let mut value = match self.operand(object, frame) {
             Ok(value) => value,
             Err(error) => return self.refuse_member(object, trailers, frame).and(Err(error)),
         };
@@ -247,7 +266,7 @@ impl Run<'_> {
                 }
                 Trailer::Attribute(name) => self.attribute(&value, name)?,
                 Trailer::Index(index) => {
-                    let index = self.expression(index, frame)?;
+                    let index = self.operand(index, frame)?;
                     self.entry(&value, &index)?
                 }
                 Trailer::Slice(parts) => {

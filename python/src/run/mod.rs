@@ -205,7 +205,7 @@ impl<'a> Run<'a> {
     }
 
     /// Returns what a variable holds, which may be no usable value.
-    #[inline]
+    #[inline(always)]
     fn variable<'s>(&'s self, place: Place, frame: &'s Frame) -> &'s Value {
         match place {
             Place::Local(local) => match &frame[usize::from(local)] {
