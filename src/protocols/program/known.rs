@@ -1,42 +1,53 @@
 //! Finds out whether the simulator can read a program's `known`, which is how it sees who has an update.
 //!
-//! The program is tried outside any run, so that runs and their digests do not depend on the answer: node 1 takes a
-//! write, and node 2 receives what it sends.
+//! The program is tried outside any run, so that runs and their digests do not depend on the answer.
 
-use super::{key, news};
-use crate::dice::{Dice, Purpose};
+use super::sandbox::{NODES, Sandbox};
+use super::{SHARED, key, news};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::settings::Setup;
-use small_python::{Data, Host, Memory, Program as Code};
+use small_python::{Data, Memory, Program as Code};
+use std::collections::VecDeque;
 
 /// How many times `on_tick` is called after the write or the message, in case the program only queued it.
 const TICKS: usize = 3;
-/// The size of the cluster in which the program is tried.
-const NODES: i64 = 4;
+/// How long a writer has to store its own write, and how much work the whole cluster may do meanwhile.
+const TRIAL_SECONDS: u32 = 120;
+const MAX_TRIAL_MESSAGES: usize = 5_000;
+const MAX_TRIAL_STEPS: u64 = 1_000_000;
 
-/// Returns an error if `setup` runs a program whose `known` cannot be read. A program that does not compile or that
-/// crashes is accepted, because it gets its own error.
+/// Returns an error if `setup` runs a program whose `known` cannot be read, or never holds what a client wrote. A
+/// program that does not compile or that crashes is accepted, because it gets its own error.
 pub(crate) fn check(setup: &Setup) -> Result<(), Problem> {
     if setup.protocol != "program" {
         return Ok(());
     }
-    let Some(node) = super::read(&setup.program).ok().and_then(|code| unreadable_node(&code)) else { return Ok(()) };
-    Err(Problem::new("program", format!("Node {node} needs a global dict named known that maps keys to numbers.")))
+    let Ok(code) = super::read(&setup.program) else { return Ok(()) };
+    let message = if let Some(node) = unreadable_node(&code) {
+        format!("Node {node} needs a global dict named known that maps keys to numbers.")
+    } else if stores_own_write(&code) == Some(false) {
+        "on_write() never stores its value in known, where the simulator looks for it. Add known[key] = value.".into()
+    } else {
+        return Ok(());
+    };
+    Err(Problem::new("program", message))
 }
 
+/// Has node 1 take a write, and node 2 receive what it sends. Returns the first whose `known` cannot be read.
 fn unreadable_node(code: &Code) -> Option<i64> {
     let mut writer = Sandbox::new(1);
     let mut memory = code.begin(&mut writer).ok()?;
-    let write = [Data::Text(key(NodeId::new(1)).into()), Data::Int(1)];
+    let write = [Data::Text(own_key(1).into()), Data::Int(1)];
     code.call(&mut memory, &mut writer, "on_write", &write).ok()?;
     if !is_readable(code, &mut memory, &mut writer)? {
         return Some(writer.me);
     }
 
+    let (_, message) = writer.sent.into_iter().next()?;
     let mut receiver = Sandbox::new(2);
     let mut memory = code.begin(&mut receiver).ok()?;
-    code.call(&mut memory, &mut receiver, "on_message", &[Data::Int(writer.me), writer.sent?]).ok()?;
+    code.call(&mut memory, &mut receiver, "on_message", &[Data::Int(writer.me), message]).ok()?;
     (!is_readable(code, &mut memory, &mut receiver)?).then_some(receiver.me)
 }
 
@@ -59,40 +70,68 @@ fn is_readable(code: &Code, memory: &mut Memory, host: &mut Sandbox) -> Option<b
     Some(has_update || code.dict_len(memory, "known") == Some(readable_entries))
 }
 
-/// A host whose clock stands still, which keeps the first message that the program sends.
-struct Sandbox {
-    me: i64,
-    dice: Dice,
-    sent: Option<Data>,
+/// Writes on every node of a small cluster, and returns whether any writer ever has its own write in `known`. That may
+/// happen on a later tick, or once a peer has answered.
+///
+/// Returns `None` if the trial cannot tell: the program has no `on_write`, crashes, sends to a node outside the
+/// cluster, or needs too much work.
+fn stores_own_write(code: &Code) -> Option<bool> {
+    let mut cluster = Cluster { code, nodes: Vec::new(), messages: 0, steps: 0 };
+    for me in 1..=NODES {
+        let mut host = Sandbox::new(me);
+        cluster.nodes.push((code.begin(&mut host).ok()?, host));
+    }
+    let own_writes = (1..=NODES).map(|me| (me, own_key(me)));
+    for (writer, key) in own_writes.chain([(1, key(NodeId::NOBODY))]) {
+        if cluster.run(writer, "on_write", vec![Data::Text(key.into()), Data::Int(1)])? {
+            return Some(true);
+        }
+    }
+    let seconds = if code.defines("on_tick").is_some() { TRIAL_SECONDS } else { 0 };
+    for second in 1..=seconds {
+        cluster.nodes.iter_mut().for_each(|(_, host)| host.now = f64::from(second));
+        for me in 1..=NODES {
+            if cluster.run(me, "on_tick", Vec::new())? {
+                return Some(true);
+            }
+        }
+    }
+    Some(false)
 }
 
-impl Sandbox {
-    fn new(me: i64) -> Self {
-        Self { me, dice: Dice::new(0, Purpose::Order, me as u64), sent: None }
-    }
+fn own_key(me: i64) -> String {
+    key(NodeId::new(me as u32))
 }
 
-impl Host for Sandbox {
-    fn me(&self) -> i64 {
-        self.me
-    }
+/// The nodes of a trial, whose messages arrive at once.
+struct Cluster<'a> {
+    code: &'a Code,
+    nodes: Vec<(Memory, Sandbox)>,
+    messages: usize,
+    steps: u64,
+}
 
-    fn send(&mut self, _: i64, message: Data) -> Result<(), String> {
-        self.sent.get_or_insert(message);
-        Ok(())
+impl Cluster<'_> {
+    /// Calls a handler, and delivers all messages that follow from it. Returns `Some(true)` as soon as a node has its
+    /// own write, and `None` if the trial cannot go on.
+    fn run(&mut self, node: i64, handler: &str, arguments: Vec<Data>) -> Option<bool> {
+        let mut queue = VecDeque::from([(node, handler, arguments)]);
+        while let Some((me, handler, arguments)) = queue.pop_front() {
+            let (memory, host) = self.nodes.iter_mut().find(|(_, host)| host.me == me)?;
+            self.steps += self.code.call(memory, host, handler, &arguments).ok()?;
+            let mut has_own_write = false;
+            self.code.numbers(memory, "known", &mut |key, version| {
+                has_own_write |= news(key, version).is_some() && (key == own_key(me) || me == 1 && key == SHARED);
+            });
+            if has_own_write {
+                return Some(true);
+            }
+            self.messages += host.sent.len();
+            if self.messages > MAX_TRIAL_MESSAGES || self.steps > MAX_TRIAL_STEPS {
+                return None;
+            }
+            queue.extend(host.sent.drain(..).map(|(to, message)| (to, "on_message", vec![Data::Int(me), message])));
+        }
+        Some(false)
     }
-
-    fn peers(&mut self, count: usize) -> Vec<i64> {
-        (1..=NODES).filter(|peer| *peer != self.me).take(count).collect()
-    }
-
-    fn random(&mut self) -> u64 {
-        self.dice.bits()
-    }
-
-    fn now(&self, _: bool) -> f64 {
-        0.0
-    }
-
-    fn print(&mut self, _: &str) {}
 }

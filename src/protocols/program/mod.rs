@@ -21,6 +21,7 @@ mod port;
 mod portable;
 pub(crate) mod probe;
 mod report;
+pub(crate) mod sandbox;
 mod storm;
 pub(crate) mod tap;
 pub(crate) mod watch;

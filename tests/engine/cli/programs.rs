@@ -131,15 +131,28 @@ fn a_program_whose_known_cannot_be_read_is_told_so() {
             lab.refuses(&format!("{task} node.py -n 4"), NEEDS_KNOWN);
         }
     }
-    // Two of the four nodes store the update, or only node 2, or none.
-    for (program, residue) in [
-        (node("defaultdict(int)", "known[key] = value", "known.update(message)"), 0.5),
-        (node("{}", "pass", "known.update(message)"), 0.75),
-        (node("defaultdict(int)", "pass", "pass"), 1.0),
-    ] {
+    // Two of the four nodes store the update.
+    lab.write("node.py", node("defaultdict(int)", "known[key] = value", "known.update(message)"));
+    assert_eq!(lab.json("run node.py -n 4 --until 5s")["residue"], 0.5);
+}
+
+#[test]
+fn a_program_whose_writer_never_stores_in_known_is_not_measured() {
+    let lab = Lab::new("unused-known");
+    let elsewhere = include_str!("../../fixtures/cases/inputs/stores-elsewhere.py");
+    let stub = "known = {}\ndef on_write(key, value): pass\ndef on_message(sender, message): pass\n";
+    for program in [elsewhere, stub] {
         lab.write("node.py", program);
-        assert_eq!(lab.json("run node.py -n 4 --until 5s")["residue"], residue);
+        for task in ["run", "sweep --runs 1"] {
+            lab.refuses(&format!("{task} node.py --cap 60s"), "on_write() never stores its value in known");
+        }
     }
+    let late =
+        elsewhere.replace("    if store:", "    if time.time() > 20:\n        known.update(store)\n    if store:");
+    lab.write("late.py", format!("import time\n{late}"));
+    assert_eq!(lab.json("run late.py --until 30s")["informed"], 1.0);
+    lab.write("no-writes.py", stub.replace("def on_write(key, value): pass\n", ""));
+    lab.exits(0, "run no-writes.py --until 5s");
 }
 
 #[test]

@@ -1,0 +1,51 @@
+//! A host for trying a program outside any run.
+
+use crate::dice::{Dice, Purpose};
+use small_python::{Data, Host};
+
+/// The size of the cluster in which a program is tried.
+pub(super) const NODES: i64 = 4;
+
+/// One node of a full mesh, which keeps the messages that the program sends.
+pub(crate) struct Sandbox {
+    pub(super) me: i64,
+    /// The node's clock, in seconds.
+    pub(super) now: f64,
+    /// Each message with its receiver, in the order sent.
+    pub(super) sent: Vec<(i64, Data)>,
+    dice: Dice,
+}
+
+impl Sandbox {
+    pub fn new(me: i64) -> Self {
+        Self { me, now: 0.0, sent: Vec::new(), dice: Dice::new(0, Purpose::Order, me as u64) }
+    }
+}
+
+impl Host for Sandbox {
+    fn me(&self) -> i64 {
+        self.me
+    }
+
+    fn send(&mut self, to: i64, message: Data) -> Result<(), String> {
+        self.sent.push((to, message));
+        Ok(())
+    }
+
+    fn peers(&mut self, count: usize) -> Vec<i64> {
+        let mut peers: Vec<_> = (1..=NODES).filter(|peer| *peer != self.me).collect();
+        peers.rotate_left(self.dice.below(NODES as u32 - 1) as usize);
+        peers.truncate(count);
+        peers
+    }
+
+    fn random(&mut self) -> u64 {
+        self.dice.bits()
+    }
+
+    fn now(&self, _: bool) -> f64 {
+        self.now
+    }
+
+    fn print(&mut self, _: &str) {}
+}
