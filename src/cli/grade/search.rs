@@ -1,7 +1,8 @@
 //! Finds the submissions in the files and folders that `grade` is given, including those that lack a program.
 //!
-//! Every `.py` file gets a row. So does anything without one that is named, or is directly in a named folder. What lies
-//! deeper could be a student in a section or a student's notes, so it gets a note on standard error instead.
+//! Every `.py` file gets a row. A named folder whose only program lies directly in it is one student's. In any other,
+//! each entry is a student's, and gets a row even without a program. What lies deeper could be a student in a section
+//! or a student's notes, so it gets a note on standard error instead.
 
 use crate::cli::input::{MAX_SOURCE_BYTES, printable, read};
 use crate::cli::output::note;
@@ -64,7 +65,11 @@ pub fn submissions(paths: &[PathBuf], is_gradescope: bool) -> Result<Vec<Found>,
             all.push(Found { path: path.clone(), kind: Kind::Program });
             continue;
         }
-        let found = search(path).map_err(unreadable)?;
+        let mut found = search(path).map_err(unreadable)?;
+        let programs: Vec<_> = found.iter().filter(|found| found.is_program()).collect();
+        if matches!(programs[..], [only] if only.path.parent() == Some(path)) {
+            found = only_programs(found);
+        }
         if found.is_empty() {
             all.push(Found { path: path.clone(), kind: Kind::NoProgram });
         }
@@ -90,6 +95,15 @@ fn no_program(path: &Path) -> String {
     format!("{} {reason}.", printable(path))
 }
 
+/// Returns the programs among `found`, and lists the rest on standard error.
+fn only_programs(found: Vec<Found>) -> Vec<Found> {
+    let (programs, others): (Vec<_>, Vec<_>) = found.into_iter().partition(Found::is_program);
+    for other in others {
+        note(format!("skipped: {}", no_program(&other.path)));
+    }
+    programs
+}
+
 /// Returns the programs below a folder, and its own entries that hold none. Skips hidden entries and symbolic links.
 fn search(folder: &Path) -> io::Result<Vec<Found>> {
     let mut found = Vec::new();
@@ -105,15 +119,12 @@ fn search(folder: &Path) -> io::Result<Vec<Found>> {
         } else if kind.is_file() {
             found.push(Found::file(path));
         } else if kind.is_dir() {
-            let (programs, others): (Vec<_>, Vec<_>) = search(&path)?.into_iter().partition(Found::is_program);
-            if programs.is_empty() {
+            let inside = search(&path)?;
+            if inside.iter().any(Found::is_program) {
+                found.extend(only_programs(inside));
+            } else {
                 found.push(Found { path, kind: Kind::NoProgram });
-                continue;
             }
-            for other in others {
-                note(format!("{} To give it a row, name the folder that it is in.", no_program(&other.path)));
-            }
-            found.extend(programs);
         }
     }
     found.sort_by(|a, b| a.path.cmp(&b.path));

@@ -76,7 +76,7 @@ fn a_comment_changes_no_grade_and_a_folder_without_a_program_gets_a_row() {
 }
 
 #[test]
-fn everything_directly_in_a_named_folder_gets_a_row() {
+fn everything_directly_in_the_folder_of_a_class_gets_a_row() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade-entries");
     for file in [
         "all/a/ann/src/node.py",
@@ -87,6 +87,7 @@ fn everything_directly_in_a_named_folder_gets_a_row() {
         "all/b/cy/docs/report.pdf",
         "all/__MACOSX/a/._node.py",
         "flat/ann.py",
+        "flat/eve.py",
         "flat/bo/.DS_Store",
         "flat/cy.py.txt",
         "flat/di.zip",
@@ -97,8 +98,9 @@ fn everything_directly_in_a_named_folder_gets_a_row() {
     }
     let table = |paths: &str| lab(&folder, &format!("grade {paths} --csv")).1;
     let names = |paths: &str| columns(&table(paths), &[0]);
-    assert_eq!(names("flat"), ["flat/ann.py", "flat/bo", "flat/cy.py.txt", "flat/di.zip"]);
-    let listed = "flat/ann.py flat/bo flat/cy.py.txt flat/di.zip".replace('/', std::path::MAIN_SEPARATOR_STR);
+    assert_eq!(names("flat"), ["flat/ann.py", "flat/bo", "flat/cy.py.txt", "flat/di.zip", "flat/eve.py"]);
+    let listed =
+        "flat/ann.py flat/bo flat/cy.py.txt flat/di.zip flat/eve.py".replace('/', std::path::MAIN_SEPARATOR_STR);
     assert_eq!(table("flat"), table(&listed));
     let sections = ["all/a/ann/src/node.py", "all/a/ann/tests/test.py", "all/a/bo", "all/b/cy/src/node.py"];
     assert_eq!(names("all/a all/b"), sections);
@@ -111,6 +113,36 @@ fn everything_directly_in_a_named_folder_gets_a_row() {
     let (status, _, err) = lab(&folder, "grade all/a/bo");
     assert!(status == 2 && err.contains("all/a/bo contains no .py file."), "{err}");
     assert!(table("flat/cy.py.txt").contains("on_message"));
+}
+
+#[test]
+fn a_folder_whose_only_program_lies_directly_in_it_is_one_submission() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade-one-student");
+    let program = include_str!("../../fixtures/cases/grading/class/ann/node.py");
+    for (file, text) in [
+        ("one-write.yaml", include_str!("../../fixtures/cases/grading/one-write.yaml")),
+        ("class/ann/node.py", program),
+        ("class/ann/README.md", ""),
+        ("class/ann/docs/notes.md", ""),
+        ("class/bo/README.md", ""),
+    ] {
+        fs::create_dir_all(folder.join(file).parent().unwrap()).unwrap();
+        fs::write(folder.join(file), text).unwrap();
+    }
+    let grade = |inside: &str, paths: &str| {
+        let up = "../".repeat(inside.matches('/').count());
+        let line = format!("grade {paths} --challenge {up}one-write.yaml --runs 1 --csv");
+        let (status, table, err) = lab(&folder.join(inside), &line);
+        (status, columns(&table, &[0, 3]).join(", "), err.replace('\\', "/"))
+    };
+    for path in ["class/ann", "class/ann/"] {
+        let (status, rows, err) = grade("", path);
+        assert_eq!((status, &*rows), (0, "class/ann/node.py 1"));
+        assert!(err.contains("skipped: class/ann/README.md") && err.contains("skipped: class/ann/docs"), "{err}");
+    }
+    assert_eq!(grade("class/ann/", ".").1, "./node.py 1");
+    assert_eq!(grade("", "class").1, "class/ann/node.py 1, class/bo 0");
+    assert_eq!(grade("", "class/ann class/bo").1, "class/ann/node.py 1, class/bo/README.md 0");
 }
 
 /// Release 0.2.12 printed the expected table with `--seed 7`. The page's tests expect the same file.
