@@ -102,9 +102,11 @@ pub struct TestResult {
     pub onset: Option<f64>,
     /// The last lines that the failing node printed.
     pub printed: Vec<String>,
-    /// A query for the handler call to blame in the failing run; see [`find_call`](crate::grade::stepper::find_call).
+    /// A query for the handler call to show in the failing run; see [`find_call`](crate::grade::stepper::find_call).
     pub call: Option<CallQuery>,
-    /// The line of the Python error that crashed a node in the failing run.
+    /// Whether `call` opens at the line that did the damage. Otherwise it is only a place to start looking.
+    pub blames_line: bool,
+    /// The line of the Python error that crashed a node in the failing run, or of the program's own `send`.
     pub error_line: Option<u32>,
     /// The update that a node lacks in the failing run, if that is the failure.
     pub missing: Option<MissingUpdate>,
@@ -288,6 +290,7 @@ impl Counterexample {
             onset,
             printed,
             call,
+            blames_line: violation.blames_line,
             error_line: violation.error_line,
             missing,
             ..result

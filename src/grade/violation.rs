@@ -20,12 +20,15 @@ pub struct Violation {
     pub(super) over_budget: bool,
     /// When the traffic began to grow, if it exceeded the budget.
     pub(super) onset: Option<Instant>,
-    /// The handler call that is to blame, if more is known than the node and the time.
+    /// The handler call to show, if more is known than the node and the time.
     pub(super) call: Option<CallQuery>,
+    /// Whether `call` opens at a line that was seen to do something wrong in itself, such as raising an error or
+    /// overwriting an update. An omission, a wrong result or too much traffic can come from any line.
+    pub(super) blames_line: bool,
     /// Whether a correct program could have been this unlucky.
     pub(super) may_be_bad_luck: bool,
     pub(super) symptom: Symptom,
-    /// The line of the error, if the program raised one.
+    /// The line of the error, if the program raised one or replaced `send`.
     pub(super) error_line: Option<u32>,
 }
 
@@ -71,6 +74,7 @@ impl Violation {
             over_budget: false,
             onset: None,
             call: None,
+            blames_line: false,
             may_be_bad_luck: false,
             symptom: Symptom::Explained,
             error_line: None,
@@ -90,6 +94,11 @@ impl Violation {
     /// Blames the call that `call` selects, if there is one.
     pub(super) fn blaming_call(self, call: impl Into<Option<CallQuery>>) -> Self {
         Self { call: call.into().or(self.call), ..self }
+    }
+
+    /// Marks the line at which the call opens as wrong in itself.
+    pub(super) fn at_faulty_line(self) -> Self {
+        Self { blames_line: true, ..self }
     }
 
     pub(super) fn with_symptom(self, symptom: Symptom) -> Self {

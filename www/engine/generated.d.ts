@@ -2810,9 +2810,11 @@ export type TestResult = {
   onset: number | null,
   /** The last lines that the failing node printed. */
   printed: Array<string>,
-  /** A query for the handler call to blame in the failing run; see [`find_call`](crate::grade::stepper::find_call). */
+  /** A query for the handler call to show in the failing run; see [`find_call`](crate::grade::stepper::find_call). */
   call: CallQuery | null,
-  /** The line of the Python error that crashed a node in the failing run. */
+  /** Whether `call` opens at the line that did the damage. Otherwise it is only a place to start looking. */
+  blames_line: boolean,
+  /** The line of the Python error that crashed a node in the failing run, or of the program's own `send`. */
   error_line: number | null,
   /** The update that a node lacks in the failing run, if that is the failure. */
   missing: MissingUpdate | null, };

@@ -17,6 +17,7 @@ pub fn halt(run: &Run, Halt { at, node, reason }: &Halt) -> Violation {
     let violation = match reason {
         Reason::Error(error) | Reason::Limit(error) => Violation {
             error_line: run.monitor().error_line,
+            blames_line: run.monitor().error_line.is_some(),
             ..Violation::at(*node, format!("Node {node} crashed: {error}"), *at)
         },
         Reason::Traffic(exceeded) => traffic(run, *exceeded, *at),
@@ -82,12 +83,14 @@ fn traffic(run: &Run, exceeded: Traffic, at: Instant) -> Violation {
     });
     says.push(rate(run, used, bucket.rate, since, at));
     let mut call = heaviest(&monitor, recent, cost).map(|message| sending(&monitor, message));
+    let mut blames_line = false;
     if is_storm {
         let reactions = recent.iter().filter(|message| message.depth > 0).count();
         says.push(format!("Your messages multiply: on_message() sent {reactions} of them."));
         if let Some(cause) = update::oscillation(&monitor, recent) {
             says.extend(cause.sentences);
             call = cause.call;
+            blames_line = cause.blames_line;
         } else {
             says.push("Forward or reply only when there is something new.".into());
         }
@@ -95,7 +98,7 @@ fn traffic(run: &Run, exceeded: Traffic, at: Instant) -> Violation {
         says.push("End these chains: send from on_tick(), or reply only when there is something new.".into());
     }
     let onset = Some(Instant::from_micros(since.micros().saturating_sub(STORM_LEAD_MICROS)));
-    Violation { onset, call, ..Violation::at(NodeId::NOBODY, says.join(" "), at) }
+    Violation { onset, call, blames_line, ..Violation::at(NodeId::NOBODY, says.join(" "), at) }
 }
 
 /// Returns whether handling a redundant reply or forward sends more than 1.1 further messages, on average.

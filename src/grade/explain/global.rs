@@ -55,9 +55,9 @@ pub fn revise(run: &Run, suspects: &[Suspect], mut cause: Cause, is_not_stored: 
         let sentences = vec![fact, format!("Add “global {variable}” at the top of {function}().")];
         let call = Some(CallQuery { step: Some(*step), ..query(&monitor.call(first.call), Focus::Any) });
         return if *is_graded {
-            Cause { sentences, call, ..cause }
+            Cause { sentences, call, blames_line: true, ..cause }
         } else {
-            Cause { sentences: [cause.sentences, sentences].concat(), call, ..cause }
+            Cause { sentences: [cause.sentences, sentences].concat(), call, blames_line: true, ..cause }
         };
     }
     cause.sentences.extend(remark);

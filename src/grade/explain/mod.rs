@@ -6,11 +6,12 @@
 
 mod budget;
 mod global;
+mod send;
 mod update;
 mod variable;
 
 pub(super) use budget::{halt, heaviest};
-pub(super) use variable::members;
+pub(super) use variable::{estimate, members};
 
 use super::Plan;
 use super::run::Run;
@@ -28,14 +29,21 @@ struct Cause {
     sentences: Vec<String>,
     /// The node and the moment to show in the replay, if they are not those of the symptom.
     scene: Option<(NodeId, Instant)>,
-    /// The call to blame, if there is a better one than the symptom's.
+    /// The call to show, if there is a better one than the symptom's.
     call: Option<CallQuery>,
+    /// Whether `call` opens at the line that did the damage; see [`Violation::blames_line`].
+    blames_line: bool,
 }
 
 impl Cause {
-    /// Creates a cause that blames one handler call.
+    /// Creates a cause that blames no line, and shows the moment of the symptom.
+    fn new(sentences: Vec<String>, call: Option<CallQuery>) -> Self {
+        Self { sentences, scene: None, call, blames_line: false }
+    }
+
+    /// Creates a cause that shows one handler call.
     fn in_call(sentence: String, call: &Call, focus: Focus) -> Self {
-        Self { sentences: vec![sentence], scene: Some((call.node, call.at)), call: Some(query(call, focus)) }
+        Self { scene: Some((call.node, call.at)), ..Self::new(vec![sentence], Some(query(call, focus))) }
     }
 }
 
@@ -46,6 +54,9 @@ pub(super) fn diagnose(
     violation: Violation,
     ended: Instant,
 ) -> Result<(Violation, Option<Vec<String>>), Problems> {
+    if let Some(replaced) = send::replaced(&plan.setup.program) {
+        return Ok((replaced, Some(Vec::new())));
+    }
     let Some(variable) = violation.symptom.variable() else { return Ok((violation, None)) };
     let mut run = Run::start(plan)?;
     let suspects = global::suspects(run.program().code(), variable);
@@ -63,10 +74,8 @@ pub(super) fn diagnose(
     let cause = global::revise(&run, &suspects, cause, is_not_stored);
     let (node, at) = cause.scene.map_or((violation.node, violation.at), |(node, at)| (node, Some(at)));
     let says = [vec![violation.says.clone()], cause.sentences].concat().join(" ");
-    Ok((
-        Violation { node, at, says, call: cause.call.or(violation.call.clone()), ..violation },
-        Some(run.printed(node)),
-    ))
+    let call = cause.call.or(violation.call.clone());
+    Ok((Violation { node, at, says, call, blames_line: cause.blames_line, ..violation }, Some(run.printed(node))))
 }
 
 /// Builds a stepper query that selects exactly this handler call.

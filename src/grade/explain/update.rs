@@ -59,7 +59,8 @@ fn loss(monitor: &Monitor, change: &Change, lost: &str) -> Cause {
         Some(message) => format!("{event}, on a message from node {}.", message.from),
         None => format!("{event}."),
     };
-    Cause::in_call(sentence, &call, Focus::change("known", Some(key(change.entry.subject))))
+    let focus = Focus::change("known", Some(key(change.entry.subject)));
+    Cause { blames_line: true, ..Cause::in_call(sentence, &call, focus) }
 }
 
 /// A sentence that describes a crash or a failed delivery, and the time of that event.
@@ -171,7 +172,7 @@ impl Missing<'_> {
         } else {
             self.missed_chance(since)
         };
-        Cause { sentences, scene: Some((node, since)), call: Some(call) }
+        Cause { scene: Some((node, since)), ..Cause::new(sentences, Some(call)) }
     }
 
     /// Finds the last request from the failing node to one that had the update, if no such request got a reply.

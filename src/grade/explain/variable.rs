@@ -9,6 +9,9 @@ use crate::protocols::program::monitor::{Call, Monitor, Sent, Trigger};
 use crate::protocols::program::watch::Observation;
 use small_python::Data;
 
+/// Estimates agree if they differ by at most this fraction.
+const AGREEMENT_TOLERANCE: f64 = 0.001;
+
 /// Returns the calls of the one watched node since it last started, without its top level.
 fn history(monitor: &Monitor) -> Vec<(Call, &Observation)> {
     let observations = monitor.watch.iter().flat_map(|watch| &watch.observations);
@@ -44,9 +47,30 @@ pub fn cause(run: &Run, node: NodeId, symptom: Symptom) -> Cause {
         ),
         // A change from before the member's crash is not to blame. Blame the tick that should have timed it out.
         (_, Some((call, _))) if is_before_fault(run, call, symptom) => (None, tick.as_ref().map(deciding)),
-        (_, Some((call, _))) => (None, Some(query(call, Focus::change(variable, None)))),
+        // The line that assigns the variable only passes on what other lines computed, so open at the call's start.
+        (_, Some((call, _))) => (agreement(run, symptom), Some(query(call, Focus::Any))),
     };
-    Cause { sentences: Vec::from_iter(sentence), scene: None, call }
+    Cause::new(Vec::from_iter(sentence), call)
+}
+
+/// Returns advice if the nodes have converged, but on a wrong average.
+fn agreement(run: &Run, symptom: Symptom) -> Option<String> {
+    let Symptom::Average = symptom else { return None };
+    let estimates: Vec<_> = run.running().map(|node| estimate(run, node)).collect::<Option<_>>()?;
+    let [first, others @ ..] = &estimates[..] else { return None };
+    let is_close = |other: &f64| (other - first).abs() <= first.abs() * AGREEMENT_TOLERANCE;
+    (!others.is_empty() && others.iter().all(is_close)).then(|| {
+        "The other nodes agree with it. Check that the sum is conserved: a node must give up what it sends.".into()
+    })
+}
+
+/// Returns a node's `average`, if it is a number.
+pub fn estimate(run: &Run, node: NodeId) -> Option<f64> {
+    match run.read(node, "average")? {
+        Data::Int(number) => Some(number as f64),
+        Data::Float(number) => Some(number),
+        _ => None,
+    }
 }
 
 fn is_before_fault(run: &Run, call: &Call, symptom: Symptom) -> bool {
@@ -89,8 +113,8 @@ pub fn ignored_reply(run: &Run, repeated: Sent) -> Cause {
         Some((call, _)) => {
             let (from, when) = (repeated.to, time(call.at));
             let sentence = format!("The reply from node {from} at {when} changed none of its variables.");
-            Cause { sentences: vec![sentence], scene: None, call: Some(deciding(&call)) }
+            Cause::new(vec![sentence], Some(deciding(&call)))
         }
-        None => Cause { sentences: Vec::new(), scene: None, call: None },
+        None => Cause::new(Vec::new(), None),
     }
 }

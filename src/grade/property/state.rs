@@ -1,6 +1,6 @@
 //! Checks on the nodes' variables. Each returns the first violation.
 
-use crate::grade::explain::{members, query};
+use crate::grade::explain::{estimate, members, query};
 use crate::grade::run::Run;
 use crate::grade::stepper::Focus;
 use crate::grade::violation::{Symptom, Violation, time, versioned};
@@ -58,7 +58,10 @@ fn invention(run: &Run, node: NodeId, key: &str, version: i64) -> Violation {
     match monitor.changes.iter().find(|change| Some(change.entry) == news(key, version)) {
         Some(first) => {
             let says = format!("{says} Node {} stored that value first, at {}.", first.node, time(first.at));
-            Violation::new(node, says).blaming_call(query(&monitor.call(first.call), focus))
+            let call = monitor.call(first.call);
+            // A value from a message may have been wrong when it was sent.
+            let blames_line = monitor.message(&call).is_none();
+            Violation { blames_line, ..Violation::new(node, says) }.blaming_call(query(&call, focus))
         }
         None => Violation::new(node, says).blaming(node, run.now(), focus),
     }
@@ -90,10 +93,8 @@ pub fn slow_update(run: &Run, limit: Duration) -> Option<Violation> {
 pub fn wrong_average(run: &Run, tolerance: f64) -> Option<Violation> {
     let mean = run.nodes().map(|node| run.program().id(node)).sum::<i64>() as f64 / run.nodes().count() as f64;
     run.running().find_map(|node| {
-        let estimate = match run.read(node, "average") {
-            Some(Data::Int(number)) => number as f64,
-            Some(Data::Float(number)) => number,
-            _ => return Some(undefined(node, "average", "a global number named average")),
+        let Some(estimate) = estimate(run, node) else {
+            return Some(undefined(node, "average", "a global number named average"));
         };
         let is_close = (estimate - mean).abs() <= mean * tolerance;
         let says =
@@ -111,6 +112,9 @@ pub fn wrong_member(run: &Run, grace: Duration) -> Option<Violation> {
         let Some(alive) = run.read(node, "alive").as_ref().and_then(members) else {
             return Some(undefined(node, "alive", "a global list named alive"));
         };
+        if let Some(says) = alive.iter().find_map(|member| wrong_type(node, member)) {
+            return Some(wrong_list(says));
+        }
         if let Some(unknown_node) = alive.iter().find(|member| !ids.contains(member)) {
             let unknown_node = one_line(&unknown_node.to_string());
             return Some(wrong_list(format!("Node {node} lists {unknown_node} as alive, but there is no such node.")));
@@ -134,4 +138,18 @@ pub fn wrong_member(run: &Run, grace: Duration) -> Option<Violation> {
             says.map(|says| wrong_list(says).with_symptom(Symptom::Member(other)))
         })
     })
+}
+
+/// Explains an item of `alive` that cannot be an ID, whatever its value.
+fn wrong_type(node: NodeId, member: &Data) -> Option<String> {
+    let shown = || one_line(&member.to_string());
+    match member {
+        Data::Int(_) => None,
+        Data::Text(_) => Some(format!(
+            "Node {node} lists the text {} as alive, but IDs are numbers. \
+             Convert it with int(); JSON, for example, turns a dict's keys into text.",
+            shown()
+        )),
+        _ => Some(format!("Node {node} lists {} as alive, but an ID is an int.", shown())),
+    }
 }

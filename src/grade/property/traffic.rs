@@ -53,7 +53,7 @@ pub fn oversized_message(run: &Run, limit: u64) -> Option<Violation> {
     let message @ Sent { at, from, payload, .. } =
         *run.monitor().sent.iter().find(|sent| u64::from(sent.payload) > limit)?;
     let says = format!("At {}, node {from} sent a message of {payload} bytes; the limit is {limit}.", time(at));
-    Some(by_message(run, &message, says))
+    Some(by_message(run, &message, says).at_faulty_line())
 }
 
 pub fn late_message(run: &Run, period: Duration) -> Option<Violation> {
@@ -72,7 +72,7 @@ pub fn shortcut(run: &Run) -> Option<Violation> {
     let is_shortcut = |sent: &&Sent| !knows(sent.from, sent.to) && !knows(sent.to, sent.from);
     let message @ Sent { at, from, to, .. } = *run.monitor().sent.iter().find(is_shortcut)?;
     let says = format!("At {}, node {from} sent a message to node {to}, which is not its neighbor.", time(at));
-    Some(by_message(run, &message, says))
+    Some(by_message(run, &message, says).at_faulty_line())
 }
 
 /// Finds an update that was sent without an open request. Any message without an update counts as a request.
@@ -90,7 +90,7 @@ pub fn unrequested_update(run: &Run) -> Option<Violation> {
         if *open == 0 {
             let says =
                 format!("At {}, node {from} sent an update to node {to} without an open request from it.", time(at));
-            return Some(by_message(run, &message, says));
+            return Some(by_message(run, &message, says).at_faulty_line());
         }
         *open -= 1;
     }

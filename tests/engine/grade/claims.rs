@@ -105,6 +105,19 @@ const CLAIMS: &[(&str, Check)] = &[
         let value = |node: &str, name, at| run.variable(node, name, at).map_or(f64::NAN, |text| number(&text));
         (value(v[1], "average", micros(v[0])) - number(v[2])).abs() < 0.01
     }),
+    ("The other nodes agree with it.", |run, _| {
+        let estimate = |node: u32| number(&run.variable(&node.to_string(), "average", run.cause).unwrap());
+        (2..=run.nodes).all(|node| (estimate(node) / estimate(1) - 1.0).abs() <= 0.001)
+    }),
+    ("Line # defines send, which replaces the simulator's send(), so no node can send a message.", |run, v| {
+        run.call.lines[run.call.step].to_string() == v[0] && run.events("send", "").next().is_none()
+    }),
+    ("Node # lists the text # as alive, but IDs are numbers.", |run, v| {
+        v[1].starts_with('\'') && run.variable(v[0], "alive", run.cause).unwrap().contains(v[1])
+    }),
+    ("Node # lists # as alive, but an ID is an int.", |run, v| {
+        v[1].parse::<i64>().is_err() && run.variable(v[0], "alive", run.cause).unwrap().contains(v[1])
+    }),
     ("At #, node # does not list node #, which is alive.", |run, v| run.near(v[0], |at| !run.lists(v[1], v[2], at))),
     ("At #, node # does not list node #, which restarted at #.", |run, v| {
         run.near(v[0], |at| !run.lists(v[1], v[2], at)) && run.happened("restart", v[2], v[3])
@@ -170,6 +183,9 @@ const CLAIMS: &[(&str, Check)] = &[
     ("Send less while nodes agree: #", |_, _| true),
     ("Forward or reply only when there is something new.", |_, _| true),
     ("End these chains: #", |_, _| true),
+    ("Check that the sum is conserved: #", |_, _| true),
+    ("Give yours another name.", |_, _| true),
+    ("Convert it with int(); #", |_, _| true),
 ];
 
 /// Verifies a failed test's explanation. Returns the call that the stepper opens, or the first sentence that is false

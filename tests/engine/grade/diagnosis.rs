@@ -145,3 +145,78 @@ fn the_line_of_an_error_is_reported_as_a_number() {
     let programs = [crashes.clone(), gossip("known", "if known"), crashes.replace("on_tick", "on_tik"), "x = 1".into()];
     assert_eq!(programs.map(|program| error_line(&program)), [None, Some(6), Some(7), None]);
 }
+
+#[test]
+fn a_replaced_send_is_named_instead_of_its_consequences() {
+    let recurses = include_str!("../../fixtures/cases/inputs/own-send-unexplained.py");
+    let silent = gossip("known", "known.update(message)") + "def send(peer, message):\n    print(message)\n";
+    let flag = gossip("known", "known.update(message)") + "send = True\n";
+    for (program, line) in [(recurses, 7), (&silent, 10), (&flag, 10)] {
+        let (phrase, text) = (format!("Line {line} defines send"), program.lines().nth(line - 1).unwrap());
+        let says = assert_diagnosis("anti-entropy", "four-nodes", program, &phrase, text);
+        assert!(says.starts_with(&phrase) && !says.contains("Error"), "{says}");
+        assert!(result("anti-entropy", "four-nodes", program, 1).blames_line);
+    }
+    let renamed = recurses.replace("send(origin", "post(origin").replace("send(me", "post(me");
+    assert_eq!(result("anti-entropy", "four-nodes", &renamed, 1).passed, 1);
+}
+
+#[test]
+fn a_wrapper_that_keeps_the_simulators_send_is_not_blamed() {
+    for wrapper in [
+        "plain = send\ndef send(peer, message):\n    plain(peer, message)\n",
+        "def send(peer, message, plain=send):\n    plain(peer, message)\n",
+        "def logged(plain):\n    return lambda *args: plain(*args)\nsend = logged(send)\n",
+        "try:\n    send\nexcept NameError:\n    send = print\n",
+    ] {
+        let program = gossip("known", "for k, v in message.items():\n    known[k] = max(v, known.get(k, 0))") + wrapper;
+        assert_eq!(result("anti-entropy", "four-nodes", &program, 1).passed, 1, "{wrapper}");
+        let typo = program.replace("random_peers(1)", "random_pears(1)");
+        assert_diagnosis("anti-entropy", "four-nodes", &typo, "NameError", "for peer in random_pears(1):");
+    }
+}
+
+#[test]
+fn an_id_of_the_wrong_type_is_not_called_an_unknown_node() {
+    let program = include_str!("../../fixtures/cases/inputs/text-id-called-no-node.py");
+    let (says, _) = diagnose("members", "join", program);
+    assert!(says.starts_with("Node 1 lists the text '") && says.contains("IDs are numbers"), "{says}");
+    assert!(!result("members", "join", program, 1).blames_line);
+    let converted =
+        |to: &str| program.replace("        if beat >", &format!("        node = {to}(node)\n        if beat >"));
+    assert_eq!(result("members", "join", &converted("int"), 1).passed, 1);
+    let pairs = "alive = [(me, 0)]\ndef on_message(sender, message): pass\n";
+    assert_eq!(diagnose("members", "join", pairs).0, "Node 1 lists (1, 0) as alive, but an ID is an int.");
+}
+
+#[test]
+fn a_sum_that_is_not_conserved_blames_no_line() {
+    let keeps_all = include_str!("../../fixtures/challenges/push_sum.py")
+        .replace("    total, weight = total / 2, weight / 2\n", "")
+        .replace("(total, weight))", "(total / 2, weight / 2))");
+    let naive = "average = me\ndef on_message(sender, message):\n    global average\n    \
+                 average = (average + message) / 2\ndef on_tick():\n    send(random_peer(), average)\n";
+    for (program, start) in [(&*keeps_all, "def on_tick():"), (naive, "def on_message(sender, message):")] {
+        assert_diagnosis("push-sum", "four-nodes", program, "Check that the sum is conserved", start);
+        assert!(!result("push-sum", "four-nodes", program, 5).blames_line);
+    }
+}
+
+#[test]
+fn only_a_line_that_does_something_wrong_is_blamed() {
+    let starter = super::assignment("anti-entropy").starter;
+    for (challenge, test, program, is_blamed) in [
+        ("anti-entropy", "four-nodes", gossip("known", "print(mesage)"), true),
+        ("anti-entropy", "many-writes", gossip("known", "known.update(message)"), true),
+        ("anti-entropy", "four-nodes", gossip("known", "known = dict(message)"), true),
+        ("only-pull", "four-nodes", starter.clone(), true),
+        // Every line of these is correct, and another is missing.
+        ("anti-entropy", "lost-messages", starter, false),
+        ("anti-entropy", "four-nodes", gossip("known", "print(message)"), false),
+        ("members", "join", super::assignment("members").starter, false),
+    ] {
+        let result = result(challenge, test, &program, 3);
+        assert!(result.failure.is_some() && result.call.is_some(), "{program}");
+        assert_eq!(result.blames_line, is_blamed, "{program}");
+    }
+}
