@@ -17,6 +17,9 @@ pub struct Entry {
     pub problem: Option<String>,
     /// The outcome of each test, in the challenge's order. A test without one earns no points.
     pub results: Vec<Outcome>,
+    /// The student's cells in a form's export, which follow the grade's.
+    #[serde(default)]
+    pub exported: Vec<String>,
 }
 
 /// The fields of a serialized [`TestResult`] that the table shows.
@@ -54,15 +57,32 @@ pub fn column(test: &str) -> String {
 }
 
 /// Returns the table as CSV, with a header. No cell can be taken for a formula, or control a terminal.
-pub fn csv(assignment: &Assignment, entries: &[Entry]) -> String {
+///
+/// `headings` are those of the entries' [exported](Entry::exported) cells, and may be empty or too few.
+pub fn csv(assignment: &Assignment, entries: &[Entry], headings: &[String]) -> String {
     let mut header = Vec::from(FIRST_COLUMNS.map(String::from));
     header.extend(assignment.tests.iter().map(|test| column(&test.name)));
     header.push(LAST_COLUMN.into());
+    let width = entries.iter().map(|entry| entry.exported.len()).fold(headings.len(), usize::max);
+    let exported: Vec<_> = (0..width).map(|index| exported_column(headings, index, &header)).collect();
+    header.extend(exported);
     let mut table = line(&header);
     for entry in entries {
-        table += &line(&cells(assignment, entry));
+        let mut row = cells(assignment, entry);
+        row.extend_from_slice(&entry.exported);
+        row.resize(header.len(), String::new());
+        table += &line(&row);
     }
     table
+}
+
+/// Returns the name of an export's column, which must differ from those of the `grades`.
+fn exported_column(headings: &[String], index: usize, grades: &[String]) -> String {
+    match headings.get(index).filter(|heading| !heading.is_empty()) {
+        None => format!("export:{}", index + 1),
+        Some(heading) if grades.iter().any(|taken| taken.eq_ignore_ascii_case(heading)) => format!("export:{heading}"),
+        Some(heading) => heading.clone(),
+    }
 }
 
 fn cells(assignment: &Assignment, entry: &Entry) -> Vec<String> {

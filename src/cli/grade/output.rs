@@ -63,9 +63,10 @@ pub fn csv(assignment: &Assignment, submissions: &[Submission], out: &mut impl W
         name: submission.file.clone(),
         problem: submission.problem.clone(),
         results: submission.rows.iter().map(Outcome::from).collect(),
+        exported: Vec::new(),
     };
     let entries: Vec<_> = submissions.iter().map(entry).collect();
-    out.write_all(table::csv(assignment, &entries).as_bytes())
+    out.write_all(table::csv(assignment, &entries, &[]).as_bytes())
 }
 
 pub fn gradescope(submission: &Submission, out: &mut impl Write) -> Result<(), Failure> {

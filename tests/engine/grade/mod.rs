@@ -9,6 +9,7 @@ mod files;
 mod margins;
 mod mutants;
 mod rules;
+mod table;
 
 use gossip_workshop::engine::log::LogLine;
 use gossip_workshop::grade::{self, Assignment, TestResult, challenges};
