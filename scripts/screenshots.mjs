@@ -80,7 +80,7 @@ async function openVerdict(page) {
 async function openFailedTest(page) {
   await page.goto(`${PAGE}#write`);
   await press(page, words.program.run);
-  await page.getByRole('button', { name: words.stepper.openFailure }).waitFor();
+  await page.getByRole('button', { name: words.stepper.openRun }).waitFor();
   await page.waitForTimeout(SETTLE_MS);
 }
 
@@ -168,7 +168,7 @@ const SCREENS = {
   },
   async 'images/stepper'(page) {
     await openFailedTest(page);
-    await page.getByRole('button', { name: words.stepper.openFailure }).click();
+    await page.getByRole('button', { name: words.stepper.openRun }).click();
     await page.locator('.debugger [aria-current]').waitFor();
   },
   async 'images/lab'(page) {

@@ -25,7 +25,9 @@ test.beforeEach(async ({ page }) => {
   await expect(page.locator('.trials li')).toHaveCount(2);
 });
 
-test('a form’s export becomes the table that the command line prints', async ({ page }) => {
+test('a form’s export becomes the table that the command line prints, followed by its own columns', async ({
+  page,
+}) => {
   const files = ['=Ann.py', 'Bo,Jr.py', 'Cy.py'];
   const rows = await Promise.all(files.map(async (file) => `1/5/2027 10:15,"${file}",${await linkTo(file)}`));
   const buffer = Buffer.from(['\uFEFFTimestamp,Name,Link', ...rows].join('\r\n'));
@@ -37,10 +39,17 @@ test('a form’s export becomes the table that the command line prints', async (
   await expect(scores(page)).toHaveText([5, 2, 0].map((score) => text.total(score, 5)));
   await expectAccessible(page);
   const saved = await download(page, text.saveGrades);
-  expect(readFileSync(await saved.path(), 'utf8')).toBe(read('grades.csv'));
+  const exported = ['Timestamp,Name,Link', ...rows].map((row) =>
+    row.replace('"=Ann.py"', "'=Ann.py").replace('"Cy.py"', 'Cy.py'),
+  );
+  const expected = read('grades.csv')
+    .trimEnd()
+    .split('\n')
+    .map((line, i) => `${line},${exported[i]}\n`);
+  expect(readFileSync(await saved.path(), 'utf8')).toBe(expected.join(''));
 });
 
-test('Share’s link is graded, and holds the editor’s program even before it has run', async ({ page }) => {
+test('Share’s link holds the editor’s program and its challenge, whether or not it has run', async ({ page }) => {
   async function sharedLink() {
     await page.locator('#top [data-action=share]').click();
     await expect(page.locator('#share-link')).toBeVisible();
@@ -52,10 +61,16 @@ test('Share’s link is graded, and holds the editor’s program even before it 
   await press(page, text.run);
   await expect(page.locator('.trials .summary')).toHaveText(text.total(2, 5));
   const tested = await sharedLink();
-  expect(tested).toContain('#run=');
+  expect(tested).toContain('#write=');
+  await page.keyboard.press('i');
+  const played = await sharedLink();
+  expect(played).toContain('#run=');
   await editor(page).fill(read('=Ann.py'));
-  await grade(page, [`Bo ${tested}`, `Ann ${await sharedLink()}`]);
-  await expect(scores(page)).toHaveText([text.total(2, 5), text.total(5, 5)]);
+  await grade(page, [`Bo ${tested}`, `Cy ${played}`, `Ann ${await sharedLink()}`]);
+  await expect(scores(page)).toHaveText([2, 2, 5].map((score) => text.total(score, 5)));
+  await page.locator('#classroom-challenge').selectOption({ index: 2 });
+  await press(page, text.check);
+  await expect(page.locator('#classroom dd p')).toHaveText(Array(3).fill(/for another challenge/));
 });
 
 test('a link for another challenge says so, and a corrected challenge leaves no old scores', async ({ page }) => {

@@ -57,9 +57,11 @@ test('the editor goes on after a failed test, and shows the total', async ({ pag
   await expect(total).toHaveText(words.program.total(0, 5));
 });
 
-test('the stepper says when its picture is from before the handler', async ({ page }) => {
+test('the stepper says when it blames no line, and when its picture is from before the handler', async ({ page }) => {
   await page.goto('index.html#write');
   await press(page, words.program.run);
-  await press(page, words.stepper.openFailure);
+  await expect(page.locator('.trials .failed')).toContainText(words.stepper.noLine);
+  await press(page, words.stepper.openRun);
+  await expect(page.locator('.debugger header p')).toContainText(words.stepper.noLine);
   await expect(page.getByText(words.stepper.beforeCall)).toBeVisible();
 });

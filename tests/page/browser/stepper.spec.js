@@ -32,17 +32,15 @@ async function write(page, text) {
   await editor(page).fill(text);
 }
 
-async function openFailure(page) {
+async function openFailure(page, name = stepper.openFailure) {
   await press(page, program.run);
-  await page.getByRole('button', { name: stepper.openFailure }).click();
+  await page.getByRole('button', { name }).click();
   await expect(currentLine(page)).toBeVisible();
 }
 
 const followedNode = async (page) => Number(await page.getByRole('spinbutton', { name: stepper.node }).inputValue());
 
-test('from the opening to the rule, to the editor, to a failed test, to the line at fault @exhaustive', async ({
-  page,
-}) => {
+test('from the opening to the rule, to the editor, to a failed test, to the stepper @exhaustive', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await page.locator('.deck .proposed').click();
@@ -50,9 +48,9 @@ test('from the opening to the rule, to the editor, to a failed test, to the line
   await page.getByRole('button', { name: words.code.edit }).click();
   await expect(editor(page)).toHaveValue(/def on_message/);
   const rule = (await editor(page).inputValue()).split('\n');
-  await openFailure(page);
+  await openFailure(page, stepper.openRun);
 
-  // A rumor alone does not survive faults: the test blames the tick that should have sent the update again.
+  // A rumor alone does not survive faults: the stepper opens at the tick that should have sent the update again.
   await expect(page.locator('.debugger h2')).toHaveText(stepper.failed(await page.locator('.failed b').textContent()));
   const line = Number(await currentLine(page).locator('.number').innerText());
   await expect(currentLine(page).locator('code')).toHaveText(rule[line - 1].trim());
@@ -89,6 +87,7 @@ test('a failed test opens at the line at fault, and steps both ways', async ({ p
   await expectLine(page, 9);
   await expect(caption(page)).toHaveText(captions.regresses(node));
   await expect(page.locator('.debugger header p')).toContainText(program.shrunk(2, 4));
+  await expect(page.locator('.debugger header p')).not.toContainText(stepper.noLine);
   await expect(page.locator('.debugger li.ran .number')).toHaveText(['6', '7', '8']);
   const [, key, newer, older] = /known\[(.*)] .* (\d) .* (\d)/.exec(
     await currentLine(page).locator('.note').innerText(),

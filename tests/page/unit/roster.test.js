@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { pack } from '../../../www/session/link.js';
 import { readRoster } from '../../../www/tools/program/roster.js';
 import { distinctNames, programOf } from '../../../www/tools/program/submission.js';
-import { hashOf } from '../../../www/tools/program/travel.js';
+import { challengeLine, hashOf } from '../../../www/tools/program/travel.js';
 import { words } from '../../../www/words/words.js';
 import { loadEngine } from '../lessons/engine.js';
 
@@ -87,6 +87,65 @@ test('only a whole heading marks the student’s name, and without one every oth
   }
 });
 
+const exportOf = (name) => readFileSync(new URL(`../../fixtures/cases/grading/${name}`, import.meta.url), 'utf8');
+
+test('a name is neither doubled nor cut', () => {
+  assert.deepEqual(namesOf(exportOf('form-own-name-column.csv')), ['Ana Ruiz', 'Ben Okoro']);
+  assert.deepEqual(namesOf(exportOf('moodle-es.csv')), ['Ruiz Ana', 'Gil Ana', 'Soto Luis']);
+  for (const [header, row, name] of [
+    ['Name,Your name', 'anónimo,Cho', 'Cho'],
+    ['Name,Your name', 'Ana Ruiz,Ana', 'Ana Ruiz'],
+    ['Name,First name,Last name', 'Robert Smith,Bob,Smith', 'Bob Smith'],
+    ['Name,First name,Last name', 'Ana Ruiz,,', 'Ana Ruiz'],
+    ['Name,First name', 'Ana Ruiz,ana', 'Ana Ruiz'],
+    ['Name,Vorname', 'Ruiz,Ana', 'Ruiz Ana'],
+    ['First name,Last name', 'Li,Li', 'Li Li'],
+    ['First name,Last name', 'Ana Ruiz,Ana Ruiz', 'Ana Ruiz'],
+    // The other part of the name is under a heading that the page does not know.
+    ['Nombre,Apellido paterno,Apellido materno', 'Ana,Ruiz,Gil', 'Ana, Ruiz, Gil'],
+    ['Known as,Surname', 'Ana,Ruiz', 'Ana, Ruiz'],
+  ]) {
+    assert.deepEqual(namesOf(`${header},Link\n${row},LINK`), [name], `${header}: ${row}`);
+  }
+});
+
+test('every cell of an export is kept as it is', () => {
+  const moodle = exportOf('moodle-es.csv');
+  const { headings, rows } = readRoster(moodle).exported;
+  assert.deepEqual([headings[0], headings[7], headings.length], ['Apellido(s)', 'Calificación/10,00', 9]);
+  const lines = moodle.trim().split(/\r?\n/).slice(1);
+  const joined = rows.map((cells) => cells.join());
+  assert.deepEqual(
+    joined,
+    lines.map((line) => line.replaceAll('"', '')),
+  );
+
+  const locked = `https://example.edu/?lock=loss,k${HASH}&end`;
+  const comment = `see <https://example.org/$&>, "or" ${LINK}.`;
+  const text = `Name,Link,Comment\nAna,${locked},"${comment.replaceAll('"', '""')}"\nRuiz, Bo,${LINK},late`;
+  assert.deepEqual(readRoster(text).exported.rows, [
+    ['Ana', locked, comment],
+    ['Ruiz', 'Bo', LINK, 'late'],
+  ]);
+  assert.deepEqual(readRoster(`007;Ana;${LINK}`).exported, { headings: [], rows: [['007', 'Ana', LINK]] });
+  assert.deepEqual(readRoster(`Ana,${LINK}\nBo ${LINK}`).exported, { headings: [], rows: [] });
+});
+
+test('a link that a mail service has wrapped is read', () => {
+  const safe = (link) =>
+    `https://nam02.safelinks.protection.outlook.com/?url=${encodeURIComponent(link)}&data=05%7C02%7C&reserved=0`;
+  for (const line of [
+    `Ana ${safe(LINK)}`,
+    `Ana,${safe(safe(LINK))}`,
+    `Ana LINK <${safe(LINK)}>`,
+    `Ana (https://www.google.com/url?q=${encodeURIComponent(`${LINK}&end`)}&sa=D).`,
+  ]) {
+    assert.deepEqual(entriesOf(line), [{ line: 1, name: 'Ana', hashes: [HASH] }], line);
+  }
+  assert.deepEqual(entriesOf(`Ana ${safe('https://example.edu/#write=1.ab%5F')}`)[0].hashes, ['#write=1.ab%5F']);
+  assert.deepEqual(entriesOf(`Ana ${safe('https://example.edu/')}`)[0].hashes, ['']);
+});
+
 test('no row but the header is dropped', () => {
   assert.deepEqual(namesOf('Ana,no link\nBo,name to follow\nCy,LINK'), ['Ana, no link', 'Bo, name to follow', 'Cy']);
   assert.deepEqual(namesOf('Ana\nName,Link\nCy,LINK'), ['Ana', 'Cy']);
@@ -147,6 +206,8 @@ test('a line is graded only if it has exactly one program for the challenge', as
     [`Ana ${link}.`, program],
     [`Ana,https://github.com/ana,${link}`, program],
     [`Ana ${await runOf(`protocol program\n| ${program}`)}`, program],
+    [`Ana ${await runOf(`protocol program\n| ${program}${challengeLine('quiet')}`)}`, program],
+    [`Ana ${await runOf(`protocol program\n| ${program}${challengeLine('hw')}`)}`, words.program.needsFile('hw')],
     [`Ana ${await runOf('protocol swim\n')}`, words.program.noProgram],
     ['Ana https://example.edu/#write', words.program.noProgram],
     ['Ana', words.program.noLink],

@@ -41,6 +41,8 @@ export class Classroom {
   /** @type {Result[]} */
   #results = [];
   #headerLine = 0;
+  /** The cells of the export that `#results` are from. */
+  #exported = readRoster('').exported;
   #interrupted = false;
   /** Why the scores are gone, or a file was not read. */
   #notice = '';
@@ -117,13 +119,14 @@ export class Classroom {
 
   /** @param {Challenge} challenge @param {string} text @param {number} [seed] */
   async #check(challenge, text, seed) {
-    const { entries, headerLine } = readRoster(text);
+    const { entries, headerLine, exported } = readRoster(text);
     this.#reset(entries.length === 0 ? words.program.noStudents : '');
     const names = distinctNames(entries);
     /** @type {Result[]} */
     const results = entries.map((entry, index) => ({ who: names[index], entry, verdicts: [], problem: '', state: 'pending' }));
     this.#results = results;
     this.#headerLine = headerLine;
+    this.#exported = exported;
     this.#paint();
     const queue = results.values();
     const work = async (/** @type {Trials} */ trials) => {
@@ -170,8 +173,14 @@ export class Classroom {
 
   /** @param {Challenge} challenge */
   async #save({ name, file }) {
-    const entries = this.#results.map(({ who, problem, verdicts }) => ({ name: who, problem: problem || null, results: verdicts }));
-    save(`grades-${name}.csv`, textFile(await this.#client.ask('gradeTable', entries, name, file), 'text/csv'));
+    const { headings, rows } = this.#exported;
+    const entries = this.#results.map(({ who, problem, verdicts }, index) => ({
+      name: who,
+      problem: problem || null,
+      results: verdicts,
+      exported: rows[index] ?? [],
+    }));
+    save(`grades-${name}.csv`, textFile(await this.#client.ask('gradeTable', entries, name, file, headings), 'text/csv'));
   }
 
   /** Puts a file's text in place of the links. @param {Event} event */

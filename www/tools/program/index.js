@@ -51,7 +51,7 @@ export default (app) => {
       editor.value?.stepper.reset();
     },
     command: async () => editor.value?.hideMissingKey(),
-    shared: () => editor.value?.shared() ?? null,
+    shared: () => (editor.value?.isOpen ? editor.value.shared() : null),
     headline: () => editor.value?.stepper.caption ?? '',
     key: (event) => editor.value?.stepper.key(event) ?? false,
     paint() {

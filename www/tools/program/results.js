@@ -16,13 +16,14 @@ export function explanation({ says = '' }) {
 }
 
 /**
- * Says so if a failure is shown in a smaller cluster than its test has.
+ * Says so if a failure is shown in a smaller cluster than its test has, or if no line could be blamed for it.
  * @param {Challenge} challenge
  * @param {Verdict} verdict
  */
-export function sizeNote({ rows }, { name, nodes = 0 }) {
+export function notes({ rows }, { name, nodes = 0, blames_line }) {
   const tested = rows.find((row) => row.name === name)?.nodes ?? 0;
-  return nodes > 0 && nodes < tested ? words.program.shrunk(nodes, tested) : '';
+  const shrunk = nodes > 0 && nodes < tested ? words.program.shrunk(nodes, tested) : '';
+  return `${shrunk} ${blames_line ? '' : words.stepper.noLine}`.trim();
 }
 
 /**
@@ -58,9 +59,9 @@ export function results(challenge, verdicts, { isRunning, cannotRun }, { replay,
     const [state, mark] = verdict ? outcome : ['', ''];
     const pending = isRunning && index === verdicts.length ? text.next : '';
     const failure = (/** @type {Verdict} */ failed) => html`<p>${explanation(failed)}
-        <small>${sizeNote(challenge, failed)}</small></p>
+        <small>${notes(challenge, failed)}</small></p>
       <div class="ways">
-        <button type="button" class="button" @click=${() => step(failed)}>${words.stepper.openFailure}</button>
+        <button type="button" class="button" @click=${() => step(failed)}>${words.stepper[failed.blames_line ? 'openFailure' : 'openRun']}</button>
         <button type="button" class="button" @click=${() => replay(failed)}>${text.replay}</button></div>`;
     // Later failures often have the same cause, so they are folded.
     const shown = (/** @type {Verdict} */ failed) =>

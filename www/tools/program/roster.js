@@ -3,7 +3,7 @@
  *
  * Links are taken out first, because an address can contain commas. A header says which columns hold the name and the
  * link. Without one, or in a row that does not fit it, the name is all the text before the link except dates, so it is
- * never cut.
+ * never cut. An export's cells are also kept as they are, for the saved grades.
  */
 
 /**
@@ -13,31 +13,31 @@
  * @property {string} [id] The email address or ID, if the header has a column for one.
  * @property {string[]} hashes The fragment of each link. That of a link to anything but a program or a run is empty.
  */
+/** @typedef {{ hash: string, text: string }} Link Its fragment, as in `RosterEntry`, and the text that was taken out. */
 /** @typedef {{ line: number, cells: string[], separators: string[] }} Row Split at every kind of separator. */
-/** @typedef {{ line: number, separator: string, headings: string[] }} Header */
+/** @typedef {{ line: number, separator: string, cells: string[], headings: string[] }} Header */
 
 /** Stands for a link that was taken out. */
 const LINK = '\uE000';
 /** A run of text without spaces, quotes or angle brackets. A link lies within one. */
 const WORD = /[^\s"<>]+/g;
-const FRAGMENT = /(#(?:write|run)=[\w-]*(?:\.[\w-]+(?:%5F)?)?)(?:&[\w=.-]*[\w=-])*/;
+const FRAGMENT = /(#(?:write|run)=[\w-]*(?:\.[\w-]+(?:%5F)?)?(?:&[\w=.-]*[\w=-])*)/;
 /** What stands before a fragment: the last address with a scheme, or else a path without one. */
 const ADDRESS = /(?:https?|file):\/\/(?!.*:\/\/).*$/i;
 const PATH = /(?<![^,;:|([])[^,;:|([]*(?:\/|\.html?)[^,;:]*$/i;
 const OTHER_LINK = /(?:https?|file):\/\/[^\s"<>,;\uE000]+/gi;
-const WRAPPED_LINK = /[<([]?\uE000[>)\]]?\.?/g;
+const ENCLOSED_LINK = /[<([]?\uE000[>)\]]?\.?/g;
 /** A quoted or plain cell, and what ends it. */
 const CELL = /(?: *"((?:[^"]|"")*)" *|([^,;\t\n]*))([,;\t\n]|$)/gy;
 /** A row that is nobody's: only punctuation, Excel's line that names the separator, or a Markdown fence. */
 const FILLER = /^(?:[^\p{L}\p{N}\uE000]*|sep=|```\w+)$/u;
 
-/** These four match whole headings, so that “File name” or “name to follow” is none of them. */
-const NAME_HEADING = new RegExp(
-  '^(what is )?(your |student )?((first|last|full|given|family|sur|vor|nach) ?)?names?$|' +
-    '^(student|first|last|estudiante|nombres?|apellidos?|(pré)?nom)$',
-  'i',
-);
-const ID_HEADING = /^(your |student )?(e-?mail( address)?|id|username)$/i;
+/** These match whole headings, so that “File name” or “name to follow” is none of them. */
+const wholeHeading = (/** @type {string} */ names) => new RegExp(`^(what is )?(your |student )?(${names})$`, 'i');
+const NAME_HEADING = wholeHeading('(full )?names?|student|estudiante|nombre completo|nom');
+const GIVEN_HEADING = wholeHeading('(first|given|middle|vor) ?names?|first|nombres?|prénom');
+const FAMILY_HEADING = wholeHeading('(last|family|sur|nach|familien) ?names?|last|apellidos?|nom de famille');
+const ID_HEADING = wholeHeading('e-?mail([ -]ad+resse?)?|(dirección de )?correo( electrónico)?|id|username');
 const LINK_HEADING = /^(your |program )?(link|url|enlace)$/i;
 const DATE_HEADING = /^(timestamp|date)$/i;
 /** Finds the link column if no heading is a `LINK_HEADING`. */
@@ -55,24 +55,39 @@ const TIME = `(?:T|,? )\\d\\d?:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?(?: ?(?:[AP]M\\b|[a
 const DATE = new RegExp(`(?<![\\w@.-])(?:${DAYS.join('|')})(?:${TIME})?(?![\\w@-])`, 'g');
 
 /**
- * Returns an entry for each row but the header, and the header's line, which is 0 if there is none.
+ * Returns an entry for each row but the header, and the header's line, which is 0 if there is none. `exported` has
+ * the header's cells and those of each entry, or no cells if the text is only a list of names and links.
  * @param {string} text
- * @returns {{ entries: RosterEntry[], headerLine: number }}
+ * @returns {{ entries: RosterEntry[], headerLine: number, exported: { headings: string[], rows: string[][] } }}
  */
 export function readRoster(text) {
-  const { rest, hashes } = takeLinks(text.replace(/[\uFEFF\uE000]/g, '').replace(/\r\n?/g, '\n'));
-  const rows = splitRows(rest).filter(({ cells }) => !FILLER.test(cells.join('')));
-  const header = findHeader(rows);
+  const { rest, links } = takeLinks(text.replace(/[\uFEFF\uE000]/g, '').replace(/\r\n?/g, '\n'));
+  const allRows = splitRows(rest).filter(({ cells }) => !FILLER.test(cells.join('')));
+  const header = findHeader(allRows);
   const headerLine = header?.line ?? 0;
-  const entries = rows
-    .filter(({ line }) => line !== headerLine)
-    .map((row) => {
-      const text = row.cells.join(' ');
-      const own = hashes.splice(0, countLinks(text));
-      const entry = header && row.line > headerLine && readColumns(row, header, own);
-      return entry || { line: row.line, name: nameBesideLink(row), hashes: withoutRepeats(own, text) };
-    });
-  return { entries, headerLine };
+  const rows = allRows.filter(({ line }) => line !== headerLine);
+  const hashes = links.map(({ hash }) => hash);
+  const entries = rows.map((row) => {
+    const text = row.cells.join(' ');
+    const own = hashes.splice(0, countLinks(text));
+    const entry = header && row.line > headerLine && readColumns(row, header, own);
+    return entry || { line: row.line, name: nameBesideLink(row), hashes: withoutRepeats(own, text) };
+  });
+  const cells = cellsOf(rows, header, links);
+  const isExport = header !== undefined || cells.some(({ length }) => length > 2);
+  return { entries, headerLine, exported: { headings: header?.cells ?? [], rows: isExport ? cells : [] } };
+}
+
+/**
+ * Returns the cells of each row, with its links put back.
+ * @param {Row[]} rows
+ * @param {Header | undefined} header
+ * @param {Link[]} links Those of all rows, in order.
+ */
+function cellsOf(rows, header, links) {
+  const texts = links.map(({ text }) => text).values();
+  const restore = (/** @type {string} */ cell) => cell.replaceAll(LINK, () => texts.next().value ?? '');
+  return rows.map((row) => columnsOf(row, header?.separator ?? separatorOf(row)).map(restore));
 }
 
 /** @param {string} text */
@@ -89,29 +104,52 @@ function withoutRepeats(hashes, text) {
 }
 
 /**
- * Replaces each link with `LINK`, and lists their fragments in order.
+ * Replaces each link with `LINK`, and lists them in order.
  * @param {string} text
  */
 function takeLinks(text) {
-  /** @type {string[]} */
-  const hashes = [];
+  /** @type {Link[]} */
+  const links = [];
   const takeOthers = (/** @type {string} */ part) =>
-    part.replace(OTHER_LINK, () => {
-      hashes.push('');
+    part.replace(OTHER_LINK, (url) => {
+      links.push({ hash: redirectedHash(url), text: url });
       return LINK;
     });
-  const rest = text.replace(WORD, (word) => {
+  const taken = text.replace(WORD, (word) => {
     // Splitting at a pattern with a group gives text and fragments in turn.
     const parts = word.split(FRAGMENT);
-    const taken = parts.map((part, i) => {
-      if (i === parts.length - 1) return takeOthers(part);
-      if (i % 2 === 0) return takeOthers(part.replace(ADDRESS.test(part) ? ADDRESS : PATH, ''));
-      hashes.push(part);
-      return LINK;
-    });
-    return taken.join('');
+    let rest = '';
+    for (let i = 0; i < parts.length - 1; i += 2) {
+      const before = parts[i].replace(ADDRESS.test(parts[i]) ? ADDRESS : PATH, '');
+      const fragment = parts[i + 1];
+      rest += takeOthers(before) + LINK;
+      links.push({ hash: fragment.split('&')[0], text: parts[i].slice(before.length) + fragment });
+    }
+    return rest + takeOthers(parts[parts.length - 1]);
   });
-  return { rest: rest.replace(WRAPPED_LINK, LINK), hashes };
+  let index = 0;
+  const rest = taken.replace(ENCLOSED_LINK, (enclosed) => {
+    const link = links[index++];
+    link.text = enclosed.split(LINK).join(link.text);
+    return LINK;
+  });
+  return { rest, links };
+}
+
+/**
+ * Returns the fragment of the link in a redirect's query, such as Outlook's Safe Links, or '' if there is none.
+ * @param {string} url
+ * @returns {string}
+ */
+function redirectedHash(url) {
+  const start = url.indexOf('?');
+  if (start < 0) return '';
+  for (const target of new URLSearchParams(url.slice(start)).values()) {
+    // A forwarded mail is wrapped again.
+    const hash = FRAGMENT.exec(target)?.[1].split('&')[0] ?? redirectedHash(target);
+    if (hash) return hash;
+  }
+  return '';
 }
 
 /**
@@ -149,6 +187,12 @@ function columnsOf({ cells, separators }, separator) {
 }
 
 /**
+ * Returns the separator that gives a row the most columns.
+ * @param {Row} row
+ */
+const separatorOf = (row) => ['\t', ';', ','].sort((a, b) => columnsOf(row, b).length - columnsOf(row, a).length)[0];
+
+/**
  * Returns the first row of headings before any link.
  * @param {Row[]} rows
  * @returns {Header | undefined}
@@ -156,12 +200,12 @@ function columnsOf({ cells, separators }, separator) {
 function findHeader(rows) {
   for (const row of rows) {
     if (row.cells.some((cell) => cell.includes(LINK))) return undefined;
-    const splits = ['\t', ';', ','].map((separator) => ({ separator, columns: columnsOf(row, separator) }));
-    const [{ separator, columns }] = splits.sort((a, b) => b.columns.length - a.columns.length);
-    const headings = columns.map((column) => column.replace(/[_?:*]/g, ' ').trim());
-    const kinds = [NAME_HEADING, ID_HEADING, LINK_HEADING, DATE_HEADING];
+    const separator = separatorOf(row);
+    const cells = columnsOf(row, separator);
+    const headings = cells.map((cell) => cell.replace(/[_?:*]|\(s\)/gi, ' ').trim());
+    const kinds = [NAME_HEADING, GIVEN_HEADING, FAMILY_HEADING, ID_HEADING, LINK_HEADING, DATE_HEADING];
     const isKnown = headings.some((heading) => kinds.some((kind) => kind.test(heading)));
-    if (isKnown && headings.length > 1) return { line: row.line, separator, headings };
+    if (isKnown && headings.length > 1) return { line: row.line, separator, cells, headings };
   }
   return undefined;
 }
@@ -187,12 +231,40 @@ function readColumns(row, { separator, headings }, hashes) {
 
   const columnOfLink = columns.flatMap((column, i) => Array(countLinks(column)).fill(i));
   const own = hashes.filter((_, i) => isLinkColumn[columnOfLink[i]]);
-  const textUnder = (/** @type {RegExp} */ kind) => {
-    const cells = columns.filter((column, i) => kind.test(headings[i]) && !column.includes(LINK));
-    return tidy([...new Set(cells)].join(' '));
-  };
-  const name = textUnder(NAME_HEADING) || tidy(columns.join(', ').replaceAll(LINK, '').replace(DATE, ''));
-  return { line: row.line, name, id: textUnder(ID_HEADING), hashes: withoutRepeats(own, linkText) };
+  const texts = headings.map((_, i) => (columns[i]?.includes(LINK) ? '' : tidy(columns[i] ?? '')));
+  const id = [...new Set(texts.filter((text, i) => text && ID_HEADING.test(headings[i])))].join(' ');
+  const name =
+    nameUnder(headings, texts) || tidy([...new Set(columns)].join(', ').replaceAll(LINK, '').replace(DATE, ''));
+  return { line: row.line, name, id, hashes: withoutRepeats(own, linkText) };
+}
+
+/** @param {string} name */
+const wordsOf = (name) => name.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/**
+ * Returns the name in a row's name columns, or '' if they may hold only part of it.
+ *
+ * A form can record a name itself, and also ask for it. The longest answer counts, and among equals the last.
+ * @param {string[]} headings
+ * @param {string[]} texts One for each heading.
+ */
+function nameUnder(headings, texts) {
+  const has = (/** @type {RegExp} */ kind) => headings.some((heading) => kind.test(heading));
+  const under = (/** @type {RegExp[]} */ ...kinds) =>
+    texts.filter((text, i) => text && kinds.some((kind) => kind.test(headings[i])));
+  const names = under(NAME_HEADING);
+  const parts = under(GIVEN_HEADING, FAMILY_HEADING);
+  if (has(GIVEN_HEADING) && has(FAMILY_HEADING)) {
+    // Some students type their whole name into both fields.
+    const isRepeated = parts[0] === parts[1] && parts[0]?.includes(' ');
+    names.push(isRepeated ? parts[0] : parts.join(' '));
+  } else if (names.length > 0) {
+    // Beside a lone “Vorname” or “Surname”, “Name” is the rest of the name, unless it includes that part.
+    const known = names.flatMap(wordsOf);
+    const isIncluded = parts.flatMap(wordsOf).every((word) => known.includes(word));
+    if (!isIncluded) return under(NAME_HEADING, GIVEN_HEADING, FAMILY_HEADING).join(' ');
+  }
+  return names.reduce((best, name) => (wordsOf(name).length >= wordsOf(best).length ? name : best), '');
 }
 
 /**

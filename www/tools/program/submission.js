@@ -2,7 +2,7 @@
 import { Refusal } from '../../engine/client.js';
 import { unpack } from '../../session/link.js';
 import { words } from '../../words/words.js';
-import { holdsProgram, solutionIn } from './travel.js';
+import { challengeOf, holdsProgram, solutionIn } from './travel.js';
 
 /** @import { Challenge, Setup } from '../../engine/types.js' */
 /** @import { RosterEntry } from './roster.js' */
@@ -50,14 +50,21 @@ export async function programOf({ hashes }, challenge, findChallenge, parse) {
   if (candidates.length === 0) throw refusal(text.noProgram);
   if (candidates.length > 1) throw refusal(text.severalLinks(candidates.length));
   const [hash] = candidates;
-  const solution = holdsProgram(hash) ? await solutionIn(hash).catch(refuseLink) : null;
-  if (solution?.challenge === challenge.name) return solution.program;
-  if (solution) {
-    const other = findChallenge(solution.challenge);
-    throw refusal(other ? text.otherChallenge(other.label) : text.needsFile(solution.challenge));
-  }
-  // Share's link holds a run, which names no challenge.
-  const { protocol, program } = await parse((await unpack(hash).catch(refuseLink)) ?? '');
-  if (protocol !== 'program' || !program) throw refusal(text.noProgram);
-  return program;
+  const solution = holdsProgram(hash) ? await solutionIn(hash).catch(refuseLink) : await solutionInRun(hash, parse);
+  if (!solution) throw refusal(text.noProgram);
+  const { challenge: named = challenge.name, program } = solution;
+  if (named === challenge.name) return program;
+  const other = findChallenge(named);
+  throw refusal(other ? text.otherChallenge(other.label) : text.needsFile(named));
+}
+
+/**
+ * Returns the program in a link to a run, or null. Only a run that was shared from the editor names a challenge.
+ * @param {string} hash
+ * @param {(scenario: string) => Promise<Setup>} parse
+ */
+async function solutionInRun(hash, parse) {
+  const scenario = (await unpack(hash).catch(refuseLink)) ?? '';
+  const { protocol, program } = await parse(scenario);
+  return protocol === 'program' && program ? { challenge: challengeOf(scenario), program } : null;
 }

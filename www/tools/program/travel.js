@@ -21,3 +21,15 @@ export async function solutionIn(hash) {
   const end = text.indexOf('\n');
   return { challenge: text.slice(0, end), program: text.slice(end + 1) };
 }
+
+/**
+ * Returns the comment with which a run from the editor names its challenge.
+ * @param {string} challenge
+ */
+export const challengeLine = (challenge) => `# challenge ${challenge}\n`;
+
+/**
+ * Returns the challenge that a run's text names, if any.
+ * @param {string} scenario
+ */
+export const challengeOf = (scenario) => /^# challenge (\S+)$/m.exec(scenario)?.[1];

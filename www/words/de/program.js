@@ -56,7 +56,8 @@ export const program = {
     'Diese Punkte sind veraltet, weil sich die Links oder der Seed geändert haben. Wähle noch einmal „Prüfen“.',
   openExport: 'CSV-Datei öffnen',
   saveGrades: 'Punkte speichern (CSV)',
-  sharesProgram: 'Das Programm im Editor, das sich seit dem gezeigten Lauf geändert hat. Der Link startet seine Tests.',
+  sharesProgram: 'Das Programm im Editor. Der Link startet seine Tests.',
+  sharesRun: 'Der gezeigte Lauf, mit seinem Programm und dem Namen seiner Aufgabe.',
   explanation: 'Erklärung',
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} von ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
@@ -223,6 +224,18 @@ export const grading = {
     'Das Update #, geschrieben bei #, hat Knoten # nicht binnen # ms erreicht.',
   'Node # needs a global number named average.': 'Knoten # braucht eine globale Zahl namens average.',
   'At #, node # estimates #, but the average is #.': 'Bei # schätzt Knoten # den Wert #, aber der Mittelwert ist #.',
+  "Line # defines send, which replaces the simulator's send(), so no node can send a message.":
+    'Zeile # definiert send und ersetzt damit send() des Simulators, also kann kein Knoten eine Nachricht senden.',
+  'Give yours another name.': 'Wähle einen anderen Namen.',
+  'Node # lists the text # as alive, but IDs are numbers.': 'Knoten # führt den Text # in alive, aber IDs sind Zahlen.',
+  "Convert it with int(); JSON, for example, turns a dict's keys into text.":
+    'Wandle ihn mit int() um; JSON etwa macht aus den Schlüsseln eines Dicts Text.',
+  'Node # lists # as alive, but an ID is an int.': 'Knoten # führt # in alive, aber eine ID ist ein int.',
+  'The other nodes agree with it.': 'Die anderen Knoten stimmen mit ihm überein.',
+  'Check that the sum is conserved: a node must give up what it sends.':
+    'Prüfe, ob die Summe erhalten bleibt: Was ein Knoten sendet, muss er abgeben.',
+  'on_write() never stores its value in known, where the simulator looks for it. Add known[key] = value.':
+    'on_write() speichert seinen Wert nie in known, wo der Simulator ihn sucht. Ergänze known[key] = value.',
   'Node # needs a global list named alive.': 'Knoten # braucht eine globale Liste namens alive.',
   'Node # lists # as alive, but there is no such node.': 'Knoten # führt # in alive, aber diesen Knoten gibt es nicht.',
   'At #, node # does not list node #, which is alive.': 'Bei # fehlt in der Liste von Knoten # der laufende Knoten #.',

@@ -55,7 +55,8 @@ export const program = {
   outdatedScores: 'These scores are outdated, because the links or the seed have changed. Choose Grade again.',
   openExport: 'Open a CSV file',
   saveGrades: 'Save the grades (CSV)',
-  sharesProgram: 'The program in the editor, which has changed since the run on screen. The link runs its tests.',
+  sharesProgram: 'The program in the editor. The link runs its tests.',
+  sharesRun: 'The run on screen, with its program and the name of its challenge.',
   explanation: 'Explanation',
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} of ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>

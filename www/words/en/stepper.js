@@ -2,6 +2,8 @@
 export const stepper = {
   open: 'Step through',
   openFailure: 'Show the line',
+  openRun: 'Step through this run',
+  noLine: 'The grader cannot tell which line is at fault.',
   source: 'Your program',
   failed: (/** @type {string} */ test) => `Test failed: ${test}`,
   topLevel: 'Startup',

@@ -56,8 +56,8 @@ export const program = {
     'Estos puntos están desactualizados, porque los enlaces o la semilla han cambiado. Pulsa Revisar otra vez.',
   openExport: 'Abrir un archivo CSV',
   saveGrades: 'Guardar las notas (CSV)',
-  sharesProgram:
-    'El programa del editor, que ha cambiado desde la ejecución en pantalla. El enlace ejecuta sus pruebas.',
+  sharesProgram: 'El programa del editor. El enlace ejecuta sus pruebas.',
+  sharesRun: 'La ejecución en pantalla, con su programa y el nombre de su reto.',
   explanation: 'Explicación',
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} de ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>
@@ -222,6 +222,19 @@ export const grading = {
     'La actualización #, escrita a los #, no llegó al nodo # en # ms.',
   'Node # needs a global number named average.': 'El nodo # necesita un número global llamado average.',
   'At #, node # estimates #, but the average is #.': 'A los #, el nodo # estima #, pero la media es #.',
+  "Line # defines send, which replaces the simulator's send(), so no node can send a message.":
+    'La línea # define send y reemplaza el send() del simulador, así que ningún nodo puede enviar mensajes.',
+  'Give yours another name.': 'Elige otro nombre.',
+  'Node # lists the text # as alive, but IDs are numbers.':
+    'El nodo # tiene el texto # en alive, pero los ID son números.',
+  "Convert it with int(); JSON, for example, turns a dict's keys into text.":
+    'Conviértelo con int(); JSON, por ejemplo, convierte en texto las claves de un dict.',
+  'Node # lists # as alive, but an ID is an int.': 'El nodo # tiene # en alive, pero un ID es un int.',
+  'The other nodes agree with it.': 'Los demás nodos coinciden con él.',
+  'Check that the sum is conserved: a node must give up what it sends.':
+    'Comprueba que la suma se conserva: un nodo debe ceder lo que envía.',
+  'on_write() never stores its value in known, where the simulator looks for it. Add known[key] = value.':
+    'on_write() nunca guarda su valor en known, donde lo busca el simulador. Añade known[key] = value.',
   'Node # needs a global list named alive.': 'El nodo # necesita una lista global llamada alive.',
   'Node # lists # as alive, but there is no such node.': 'El nodo # incluye # en alive, pero ese nodo no existe.',
   'At #, node # does not list node #, which is alive.': 'A los #, el nodo # no incluye al nodo #, que está vivo.',

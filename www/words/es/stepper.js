@@ -2,6 +2,8 @@
 export const stepper = {
   open: 'Paso a paso',
   openFailure: 'Ver la línea',
+  openRun: 'Recorrer esta ejecución',
+  noLine: 'El corrector no puede saber qué línea tiene el error.',
   source: 'Tu programa',
   failed: (/** @type {string} */ test) => `Prueba fallida: ${test}`,
   topLevel: 'Inicio',
