@@ -3,7 +3,7 @@ export const stepper = {
   open: 'Schrittweise',
   openFailure: 'Zeile zeigen',
   openRun: 'Diesen Lauf durchgehen',
-  noLine: 'Die Prüfung kann nicht sagen, welche Zeile schuld ist.',
+  noLine: 'Fehlerzeile nicht gefunden.',
   source: 'Dein Programm',
   failed: (/** @type {string} */ test) => `Test nicht bestanden: ${test}`,
   topLevel: 'Start',

@@ -3,7 +3,7 @@ export const stepper = {
   open: 'Step through',
   openFailure: 'Show the line',
   openRun: 'Step through this run',
-  noLine: 'The grader cannot tell which line is at fault.',
+  noLine: 'The line at fault was not found.',
   source: 'Your program',
   failed: (/** @type {string} */ test) => `Test failed: ${test}`,
   topLevel: 'Startup',

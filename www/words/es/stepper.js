@@ -3,7 +3,7 @@ export const stepper = {
   open: 'Paso a paso',
   openFailure: 'Ver la línea',
   openRun: 'Recorrer esta ejecución',
-  noLine: 'El corrector no puede saber qué línea tiene el error.',
+  noLine: 'No se encontró la línea del error.',
   source: 'Tu programa',
   failed: (/** @type {string} */ test) => `Prueba fallida: ${test}`,
   topLevel: 'Inicio',
