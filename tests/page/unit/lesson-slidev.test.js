@@ -1,8 +1,10 @@
-// What Slidev 52 hides or drops is not projected, and inline marks may wrap.
+// What Slidev 52 hides or drops is not projected, frames replace one another, and inline marks may wrap.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { studentsCopy } from '../../../www/lessons/custom/students-copy.js';
 import { load, projected } from '../lessons/load.js';
+import { MINIMAL } from '../lessons/markdown.js';
 
 const sample = (name) => readFileSync(new URL(`../../fixtures/lessons/cases/${name}.md`, import.meta.url), 'utf8');
 const shown = async (markdown) => projected(await load(markdown)).join('\n');
@@ -57,4 +59,58 @@ test('an inline mark reads the same across a line break', async () => {
     const [flat, wrapped] = [mark, mark.replace(' ', '\n  ')].map((text) => deck(`\n# Marks\n\n- Say ${text} now`));
     assert.equal(await shown(wrapped), await shown(flat), mark);
   }
+});
+
+const FRAMES = {
+  'v-switch':
+    '<v-switch>\n<template #1>\n\nOne\n\n- a\n\n</template>\n<template #2>\n\nTwo\n\n</template>\n</v-switch>',
+  'v-click.hide': '<div v-click.hide>\n\nOne\n\n- a\n\n</div>\n<div v-after>Two</div>',
+  'r-stack': '::: {.r-stack}\nOne\n\n- a\n\n::: {.fragment}\nTwo\n:::\n:::',
+  'r-stack in HTML':
+    '<div class="r-stack">\n<img alt="One" src="a.png">\n<img class="fragment" alt="Two" src="b.png">\n</div>',
+  'fade-out': 'One <!-- .element: class="fragment fade-out" -->\n\nTwo <!-- .element: class="fragment" -->',
+  'current-visible': '<p class="fragment current-visible">One</p>\n<p class="fragment">Two</p>',
+  'magic-move': '````md magic-move\n```js\nOne\n```\n\nA remark\n\n```js {1}\nTwo\n```\n````',
+};
+
+for (const [name, frames] of Object.entries(FRAMES)) {
+  test(`frames that replace one another are shown one at a time, also to students: ${name}`, async () => {
+    const markdown = deck(`\n# Frames\n\n\`\`\`js\nBefore\n\`\`\`\n\n${frames}\n\n<p v-click>After</p>`, '');
+    for (const source of [markdown, studentsCopy(markdown)]) {
+      const steps = projected(await load(source)).filter((step) => step.startsWith('Frames'));
+      const seen = steps.map((step) => step.match(/Before|One|• a|Two|After|remark/g).join(' '));
+      const first = frames.includes('- a') ? 'Before One • a' : 'Before One';
+      assert.deepEqual(seen.slice(-3), [first, 'Before Two', 'Before Two After']);
+    }
+  });
+}
+
+test('magic-move shows its first frame with the question, and its second after a press', async () => {
+  assert.deepEqual(projected(await load(sample('magic-move-stacked'))), [
+    'Which merge is right? | ``` def merge(mine, theirs):\n    return mine + theirs',
+    'Which merge is right? | ``` def merge(mine, theirs):\n    return max(mine, theirs)',
+  ]);
+});
+
+test('a quiz slide has its own title, and a question about the run keeps the last result', async () => {
+  const titleOf = async (markdown) => {
+    const track = await load(markdown);
+    return track.said(
+      track.lesson.steps.findLastIndex(({ asks }) => asks),
+      false,
+    );
+  };
+  const answers = '- [ ] Push\n- [x] Pull';
+  const quiz = `## Quiz: which is faster?\n\n${answers}\n\n`;
+  const code = '## Pseudocode\n\n```python\npass\n```\n\n';
+  for (const before of [
+    code,
+    '## Agenda\n\n- Push\n\n',
+    '## Part 2\n\n---\n\n',
+    code + quiz.replace('faster', 'cheaper'),
+  ]) {
+    assert.equal(await titleOf(`# Deck\n\n${before}${quiz}`), 'Quiz: which is faster?', before);
+  }
+  assert.equal(await titleOf(`# Deck\n\n${code}---\n\nWhich is faster?\n\n${answers}`), 'Deck');
+  assert.equal(await titleOf(MINIMAL), 'Node 3 crashes, then node 1 gets an update.');
 });

@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { packPlan, single, unpackPlan } from '../../../www/lessons/plans/plan.js';
+import { packPlan, packWithNotes, single, unpackPlan } from '../../../www/lessons/plans/plan.js';
 import { pack, unpack } from '../../../www/session/link.js';
+import { words } from '../../../www/words/words.js';
 import { load, projected } from '../lessons/load.js';
 import { block, EXAMPLES, MINIMAL } from '../lessons/markdown.js';
-import { LESSONS } from '../released.js';
+import { LESSONS, readReleased } from '../released.js';
 
 const FOLDER = new URL('../../fixtures/lessons/', import.meta.url);
 const read = (path) => readFileSync(new URL(path, FOLDER), 'utf8');
@@ -22,7 +23,7 @@ const FIXTURES = [
 async function asStudent(markdown) {
   const hash = `#${await packPlan(single(markdown))}`;
   const [copy] = (await unpackPlan(hash)).plan.lessons;
-  return { sent: await unpack(hash, 'plan', 2), track: await load(copy, { lenient: true }) };
+  return { sent: await unpack(hash, 'plan', 3), track: await load(copy, { lenient: true }) };
 }
 
 /** Returns all that the player needs, as JSON. */
@@ -45,8 +46,8 @@ for (const { name, text } of FIXTURES) {
     const hidden = wordsIn([teacher, goal, ...own.lesson.steps.map(({ note }) => note)].join(' '));
     const shown = wordsIn(JSON.stringify(played(own)).replaceAll('\\n', ' '));
     const sentWords = new Set();
-    JSON.parse(sent, (key, value) => {
-      if (['text', 'href'].includes(key)) for (const word of wordsIn(value)) sentWords.add(word);
+    JSON.parse(sent, (_, value) => {
+      if (typeof value === 'string') for (const word of wordsIn(value.replace(/^data:.*/, ''))) sentWords.add(word);
       return value;
     });
     const commands = wordsIn(
@@ -115,11 +116,46 @@ test('a name that is private in one syntax is private in all', async () => {
 });
 
 test('a link cannot make the page build an address or an element of its own choice', async () => {
-  const plan = JSON.parse((await asStudent('# Title\n\n## One\n\n- [**Text**](https://example.org)')).sent);
-  const [span] = plan.lessons[0].sections[1].items[0].spans;
-  Object.assign(span, { href: 'javascript:alert(1)', styles: ['script', 'em'] });
-  const [copy] = (await unpackPlan(`#${await pack(JSON.stringify(plan), 'plan', 2)}`)).plan.lessons;
-  assert.deepEqual(copy.sections[1].items[0].spans, [{ text: 'Text', styles: ['em'] }]);
+  const { sent } = await asStudent('# Title\n\n## One\n\n- [**Text**](https://example.org)');
+  const changed = sent.replace('https://example.org', 'javascript:alert(1)').replace('"strong"', '"script","em"');
+  const [copy] = (await unpackPlan(`#${await pack(changed, 'plan', 3)}`)).plan.lessons;
+  const [{ spans }] = (await load(copy)).step.show.at(-1).items;
+  assert.deepEqual(JSON.parse(JSON.stringify(spans)), [{ text: 'Text', styles: ['em'] }]);
+});
+
+test('a link whose copy has another shape is refused as changed', async () => {
+  const shapes = [[], [null], [{ title: 5 }], [{ title: 'A', show: [{ table: 'x' }] }], [{ title: [{ text: 5 }] }]];
+  for (const lesson of [...shapes.map((slides) => ({ minutes: 1, slides })), { minutes: 1, sections: [{}] }, null]) {
+    const hash = await pack(JSON.stringify({ name: '', lessons: [lesson] }), 'plan', 3);
+    await assert.rejects(unpackPlan(hash), { message: words.link.changed }, JSON.stringify(lesson));
+  }
+});
+
+test('a copy that cannot play names no line, since its reader has no file', async () => {
+  await assert.rejects(asStudent(MINIMAL.replace('kill', 'kil')), { message: /^(?!Line).*“kill”/ });
+});
+
+test('a link has each sentence once, and is at most 15% longer than its packed Markdown', async () => {
+  for (const name of ['cases/deck-3-slides.md', 'cases/deck-40-slides.md']) {
+    const plan = single(read(name));
+    // Release 0.2.12 packed the Markdown itself, as the teacher's own copy still does.
+    const [link, source] = [await packPlan(plan), await packWithNotes(plan)];
+    assert.ok(link.length <= 1.15 * source.length, `${name}: ${link.length} against ${source.length}`);
+    assert.equal((await unpack(link, 'plan', 3)).split('This write waits at the partition').length, 2);
+  }
+});
+
+test('the students’ link of release 505d77e opens as today’s copy of its lesson', async () => {
+  const { plan } = await unpackPlan(
+    readReleased('505d77e/students-link.txt')
+      .trim()
+      .replace(/^[^#]*#/, ''),
+  );
+  const [stored] = Object.values(JSON.parse(readReleased('505d77e/localStorage.json')));
+  assert.equal(await packPlan(plan), await packPlan(single(JSON.parse(stored).markdown)));
+  const steps = projected(await load(plan.lessons[0], { lenient: true }));
+  assert.equal(steps.length, 6);
+  assert.match(steps[3], /The update reached 5 of 6 nodes/);
 });
 
 test('a stored students’ link plays its deck', async () => {

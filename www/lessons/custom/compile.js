@@ -7,11 +7,11 @@ import { MAX_OPTIONS } from './markdown.js';
 import { METRICS } from './metrics.js';
 import { stagingOf } from './staging.js';
 
-/** @import { Lesson, Shown, Step } from '../types.js' */
+/** @import { Lesson, Shown } from '../types.js' */
 /** @import { Directions } from './directions.js' */
 /** @import { Mistakes } from './lesson-error.js' */
 /** @import { Section } from './markdown.js' */
-/** @import { Item, SourceItem, Span } from './types.js' */
+/** @import { Item, OwnStep, SourceItem, Span } from './types.js' */
 /** @typedef {import('./layout.js').Page & Directions & { name: string }} SourceStep */
 
 const MAX_OPTION_LENGTH = 60;
@@ -45,17 +45,22 @@ function reserveRoom(panels) {
 }
 
 class Compiler {
-  /** @type {Step[]} */
+  /** @type {OwnStep[]} */
   steps = [];
   /** @type {Lesson['words']} */
   text = { name: '', teacher: '', steps: {}, options: {}, question: '', why: '', takeaway: '', next: '' };
   /** @type {Map<string, { metric: string, step: string }>} */
   quoted = new Map();
   #mistakes;
-  /** @type {{ heading: string, caption: string, directions: Directions }} */
+  /** @type {{ heading: string, caption: string, directions: Directions, panel: SourceItem[] }} */
   #previous;
   /** @type {string | undefined} */
   #period;
+  /**
+   * The heading of the slide with the latest question.
+   * @type {SourceStep['heading'] | undefined}
+   */
+  #answered;
   /**
    * An item that stays on screen keeps the numbers with which it appeared.
    * @type {Map<SourceItem, Item>}
@@ -75,7 +80,7 @@ class Compiler {
     this.#mistakes = mistakes;
     const name = directed(shortened(head.heading.text));
     this.text.name = name;
-    this.#previous = { heading: name, caption: name, directions: { commands: [] } };
+    this.#previous = { heading: name, caption: name, directions: { commands: [] }, panel: [] };
     for (const source of sources) this.#add(source);
     reserveRoom(this.#panels);
     const last = sources.at(-1)?.name ?? '';
@@ -105,7 +110,7 @@ class Compiler {
   #bindItem(source, name) {
     const bound = (/** @type {Span[]} */ spans) =>
       spans.map((span) => ({ ...span, text: this.#bind(span.text, name) }));
-    const { line: _, ...item } = source;
+    const { line: _line, isMarpFragment: _marp, ...item } = source;
     if (!this.#items.has(source)) {
       if (item.type === 'table') item.rows = item.rows.map((row) => row.map(bound));
       else if (item.type !== 'code')
@@ -157,20 +162,36 @@ class Compiler {
       note: this.#noteOf(source),
       view: { focus: directions.focus ?? [], ...stagingOf(directions) },
     };
+    const title = directed(this.#bind(shortened(source.heading.text), name));
+    const isNextFrame = previous.panel.some((item) => item.isTransient && !before.panel.includes(item));
+    // Whatever follows an answer on its slide stays with it, frame or not.
+    const continues = source.follows === 'page' && (!isNextFrame || source.heading === this.#answered);
     if (reveals) {
-      this.text.steps[`${name}_question`] = this.steps.at(-1)?.reveals ? this.text.name : previous.caption;
+      this.#answered = source.heading;
+      this.text.steps[`${name}_question`] = this.#captionAbove(source, title);
       const show = this.#withPanel(source, earlierViews, before.panel);
-      this.steps.push({ name: `${name}_question`, ...this.#question(source, caption), ...shared, show });
+      this.steps.push({ name: `${name}_question`, ...this.#question(source, caption), ...shared, show, continues });
     }
     const views = viewsOf(directions, this.#period);
     const grows = after.panel.length > before.panel.length;
     const during = grows ? (this.#withPanel(source, views, before.panel) ?? ['stage']) : undefined;
     const does = source.commands.map((command) => command.text);
     const show = this.#withPanel(source, views, after.panel);
-    this.steps.push({ name, does, until: until?.text, duration, reveals, ...shared, show, during });
+    this.steps.push({ name, does, until: until?.text, duration, reveals, ...shared, show, during, continues });
     this.text.steps[name] = until || reveals ? [caption, result] : caption;
-    const heading = directed(this.#bind(shortened(source.heading.text), name)) || previous.heading;
-    this.#previous = { caption: result, heading, directions };
+    this.#previous = { caption: result, heading: title || previous.heading, directions, panel: after.panel };
+  }
+
+  /**
+   * Returns the caption above an open question. A slide has its own title. A question about the run keeps the last
+   * result, which still describes the stage.
+   * @param {SourceStep} source
+   * @param {string} title Empty if its slide has no heading.
+   */
+  #captionAbove({ isSlide, follows }, title) {
+    const { heading, caption, panel } = this.#previous;
+    if (isSlide || panel.length > 0) return title || (follows === 'pause' ? heading : this.text.name);
+    return this.steps.at(-1)?.reveals ? this.text.name : caption;
   }
 
   /**

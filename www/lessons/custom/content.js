@@ -1,16 +1,18 @@
 /** Rewrites the projected lines of a slide as plain Markdown, and notes their fragments. */
 import { words } from '../../words/words.js';
 import { dedented, indentOf } from './cursor.js';
+import { FrameReader } from './frames.js';
 import * as syntax from './syntax.js';
 
 const { FENCE, LAYOUT, WRAPPER } = syntax;
 const MATH_START = /^\s*\\begin\{(align|equation|gather|eqnarray|multline)\w*\*?\}/;
 /** A custom element, other than those for fragments. */
-const COMPONENT = /<(?!v-click)[a-z]+-[a-z]/i;
+const COMPONENT = /<(?!v-click|v-switch)[a-z]+-[a-z]/i;
 const PARAGRAPH_ENDS = [/^\s*([>^]|$)/, syntax.HEADING, syntax.TASK];
 
 export class SlideContent {
   #cursor;
+  #frames;
   /**
    * The markers of the open HTML lists.
    * @type {string[]}
@@ -20,14 +22,16 @@ export class SlideContent {
   /** @param {import('./cursor.js').Cursor} cursor */
   constructor(cursor) {
     this.#cursor = cursor;
+    this.#frames = new FrameReader(cursor);
   }
 
   /**
    * Reads a line that the class will see, unless it is only layout.
-   * @param {string} typed
+   * @param {string} source
    * @param {boolean} isInAnswer
    */
-  read(typed, isInAnswer) {
+  read(source, isInAnswer) {
+    const typed = this.#frames.withFragments(source);
     const line = this.#cursor.line;
     const text = this.#withFormula(this.#withListItem(this.#withoutShortcodes(typed)));
     const { dialect, mistakes } = this.#cursor;
@@ -35,6 +39,7 @@ export class SlideContent {
     if (isLayout && COMPONENT.test(text)) mistakes.warn(line, words.lessonWarnings.component);
     // Code is no markup, and inline.js reads the fragments within a line.
     const markup = typed.replace(/(`+)[^`]*\1/g, '').replace(isLayout ? '' : /<span\b[^>]*>|\]\{[^{}]*\}/g, '');
+    this.#frames.read(markup);
     if (syntax.INCREMENTAL.test(markup)) this.#cursor.extras.push({ type: 'fragment', line, target: 'list' });
     else if (syntax.FRAGMENT.test(markup) && !/^\s*>/.test(markup)) {
       this.#cursor.extras.push({

@@ -6,10 +6,12 @@ import * as syntax from './syntax.js';
 /** @import { Line, Mistakes } from './lesson-error.js' */
 /**
  * A `pause` continues its slide, and a `break` only ends a paragraph or a list. `title` is the title in the front
- * matter. A `fragment` names the item at or above its line, the next item, or each item of the next list.
+ * matter. A `fragment` names the item at or above its line, the next item, or each item of the next list. `frames`
+ * reach to the line `last`: see frames.js.
  * @typedef {{ type: 'separator' | 'pause' | 'break' | 'hidden', line: number }
  *   | { type: 'title' | 'note' | 'comment' | 'listing' | 'htmlTable', line: number, text: string }
  *   | { type: 'fragment', line: number, target: 'previous' | 'next' | 'list' }
+ *   | { type: 'frames', line: number, last: number, isStack: boolean }
  *   | { type: 'gossip', line: number, code: Line[], isHidden?: boolean }} Extra
  */
 

@@ -1,5 +1,6 @@
 /** Finds the parts of a slide that wait for a press. */
-import { textOf } from './inline.js';
+import { markFrames } from './frames.js';
+import { withText } from './items.js';
 
 /** @import { Block } from './blocks.js' */
 /** @import { Section } from './markdown.js' */
@@ -40,6 +41,7 @@ export function markFragments(sections, blocks) {
       }
     } else if (isOnSlide(below)) all[below].isFragment = true;
   }
+  markFrames(all, blocks);
 }
 
 /**
@@ -61,9 +63,9 @@ export function stagesOf(item) {
   if (count === 0) return [item];
   const stages = Array.from({ length: count + 1 }, (_, press) => {
     const shown = (/** @type {Span[]} */ spans) => spans.filter((span) => (presses.get(span) ?? 0) <= press);
-    if (item.type !== 'table') return { ...item, spans: shown(item.spans), text: textOf(shown(item.spans)) };
-    const rows = item.rows.map((row) => row.map(shown));
-    return { ...item, rows, text: rows.map((row) => row.map(textOf).join(' | ')).join('\n') };
+    const isPartial = press < count;
+    if (item.type !== 'table') return withText({ ...item, isPartial, spans: shown(item.spans) });
+    return withText({ ...item, isPartial, rows: item.rows.map((row) => row.map(shown)) });
   });
   return stages[0].text ? stages : [{ ...stages[1], isFragment: true }, ...stages.slice(2)];
 }

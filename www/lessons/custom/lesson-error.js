@@ -21,6 +21,9 @@ export function messagesOf(found) {
 }
 
 export class LessonError extends Error {
+  /** The text that has the mistakes. */
+  markdown = '';
+
   /** @param {Line[]} mistakes In the order of their lines. */
   constructor(mistakes) {
     const { several } = words.lessonErrors;

@@ -1,7 +1,7 @@
 /** The user's lessons and plans, in this browser. Each has its own key, so two tabs can add to them safely. */
 import { browserStorage } from '../../ui/storage.js';
 import { deleteImages, hasUnsavedImages } from '../../views/slides/image-store.js';
-import { hasMarkdown, isPlan } from '../plans/plan.js';
+import { hasMarkdown, readPlan } from '../plans/plan.js';
 import { titleOf } from './outline.js';
 
 /** @import { Plan } from '../plans/plan.js' */
@@ -14,7 +14,7 @@ export const newId = () => `${Date.now()}-${Math.random().toString(36).slice(2, 
 /** @template Value */
 class Store {
   #prefix;
-  #isValid;
+  #read;
   /**
    * What the browser refused to store. It lasts until the page closes.
    * @type {Map<string, Value>}
@@ -23,11 +23,11 @@ class Store {
 
   /**
    * @param {string} name
-   * @param {(value: Value | null) => boolean} isValid
+   * @param {(value: Value | null) => Value | undefined} read Checks and migrates parsed JSON.
    */
-  constructor(name, isValid) {
+  constructor(name, read) {
     this.#prefix = `gossip-workshop.${name}.${VERSION}.`;
-    this.#isValid = isValid;
+    this.#read = read;
   }
 
   /** Oldest first. An entry that cannot be read is skipped, but stays in storage. */
@@ -45,8 +45,7 @@ class Store {
    * @returns {Value | undefined}
    */
   get(id) {
-    const value = this.unsaved.get(id) ?? browserStorage.getJson(this.#prefix + id);
-    return this.#isValid(value) ? value : undefined;
+    return this.#read(this.unsaved.get(id) ?? browserStorage.getJson(this.#prefix + id));
   }
 
   /**
@@ -76,10 +75,10 @@ class Store {
  * `file` is the name of the file that a lesson came from, until the lesson is edited here.
  * @type {Store<{ markdown: string, file?: string }>}
  */
-export const myLessons = new Store('my-lesson', (value) => typeof value?.markdown === 'string');
+export const myLessons = new Store('my-lesson', (value) => (typeof value?.markdown === 'string' ? value : undefined));
 
 /** @type {Store<Plan>} */
-export const myPlans = new Store('my-plan', isPlan);
+export const myPlans = new Store('my-plan', readPlan);
 
 /** Returns the stored lessons with their names. A number tells apart those with the same title. */
 export function namedLessons() {
