@@ -3,7 +3,7 @@ import { byId } from '../ui/dom.js';
 import { words } from '../words/words.js';
 import { warningMessages } from './custom/warning-order.js';
 import { advance } from './keys.js';
-import { nameOf } from './plans/plan.js';
+import { hasMarkdown, nameOf } from './plans/plan.js';
 import { isFromSpeakerWindow } from './speaker-opener.js';
 import { wordsOf } from './takes.js';
 
@@ -104,12 +104,14 @@ export class Speaker {
       return { ...page, heading: text.title, step: '', sections, buttons: [] };
     }
     const options = modes.has('dark', 'what-if') ? [] : [this.#options(track)];
+    const { plan, index } = this.#lessons.position;
+    const isCopy = track.lesson.id === 'custom' && !hasMarkdown(plan.lessons[index]);
     const isAtStart = track.isFirst && !this.#lessons.neighbor(-1);
     return {
       ...page,
       heading: wordsOf(track.lesson).name,
       step: track.progress,
-      sections: [now, ...options, ...notesOf(track, this.#ending)].filter(({ lines }) => lines.length > 0),
+      sections: [now, ...options, ...notesOf(track, this.#ending, isCopy)].filter(({ lines }) => lines.length > 0),
       buttons: [
         { label: words.lesson.previous, move: 'back', disabled: isBehindDialog() || isAtStart },
         { label: words.lesson.next, move: 'forward', disabled: isBehindDialog() },
@@ -145,8 +147,9 @@ export class Speaker {
 /**
  * @param {Track} track
  * @param {string} ending
+ * @param {boolean} isCopy Whether the lesson is a students' copy.
  */
-function notesOf(track, ending) {
+function notesOf(track, ending, isCopy) {
   const text = words.speaker;
   const { why, teacher } = wordsOf(track.lesson);
   const { text: question, answer } = track.question;
@@ -169,7 +172,7 @@ function notesOf(track, ending) {
   return [
     { heading: text.next, lines: upcoming },
     { heading: text.answer, lines: question ? solution() : [] },
-    { heading: text.notes, lines: notes },
+    { heading: text.notes, lines: isCopy ? [{ text: words.myLessons.noNotes, look: 'keys' }] : notes },
     { heading: words.lessonWarnings.title, lines: warnings.map((warning) => ({ text: warning, look: 'keys' })) },
   ];
 }

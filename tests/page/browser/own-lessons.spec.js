@@ -12,7 +12,7 @@ const fixture = (name) => readFileSync(new URL(`../../fixtures/lessons/cases/${n
 const NOTES = fixture('notes.md');
 const WEEK = fixture('week3.md').replace('until', 'duration 0.2s\nuntil');
 const BUILT = 'www/dist/gossip-workshop.html';
-const planIn = (address) => unpack(new URL(address).hash, 'plan', 2);
+const planIn = (address) => unpack(new URL(address).hash, 'plan', 3);
 
 async function dropLesson(page, name, text) {
   await dropFile(page, name, text);
@@ -33,7 +33,8 @@ async function expectNotes(page, areShown) {
   await finishStep(page, 'custom/1');
   const speaker = await speakerView(page);
   await expect(speaker.locator('body')).toContainText('Node 1 gets an update.');
-  expect((await speaker.locator('body').textContent()).includes('PRIVATE')).toBe(areShown);
+  const text = await speaker.locator('body').textContent();
+  expect([text.includes('PRIVATE'), text.includes(words.myLessons.noNotes)]).toEqual([areShown, !areShown]);
   await speaker.close();
 }
 
@@ -51,12 +52,17 @@ async function handout(page, kind) {
   return popupOf(page, () => press(page, words.handout[kind]));
 }
 
-test('students get no notes, and the teacher keeps hers in her tab and her copy', async ({ page, browser }, info) => {
+test('students get no notes, and the teacher keeps hers in any tab and in her copy', async ({
+  page,
+  browser,
+}, info) => {
   await openRun(page, 'nodes 7', '', BUILT);
   await dropLesson(page, 'notes.md', NOTES);
   expect(await planIn(page.url())).not.toContain('PRIVATE');
-  await page.reload();
-  await expectNotes(page, true);
+  const bookmarked = await page.context().newPage();
+  await bookmarked.goto(page.url());
+  await expectNotes(bookmarked, true);
+  await bookmarked.close();
   await press(page, 'Share');
   await expect(page.getByRole('dialog')).toContainText(words.share.noNotes);
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
@@ -66,10 +72,11 @@ test('students get no notes, and the teacher keeps hers in her tab and her copy'
   const theirs = await saveAs(page, words.share.savePage, info.outputPath('theirs.html'));
   const hers = await saveAs(page, words.share.saveOwn, info.outputPath('hers.html'));
 
-  for (const address of [link, pathToFileURL(theirs).href, pathToFileURL(hers).href]) {
+  const lectern = pathToFileURL(hers).href;
+  for (const address of [link, pathToFileURL(theirs).href, lectern, lectern + new URL(link).hash]) {
     const other = await newProfile(browser);
     await other.goto(address);
-    await expectNotes(other, address.endsWith('hers.html'));
+    await expectNotes(other, address.startsWith(lectern));
     expect(await planIn(other.url())).not.toContain('PRIVATE');
     await other.context().close();
   }

@@ -47,16 +47,24 @@ function transact(mode, work) {
 export const imageIdsIn = (text) => [...new Set(text.match(ID))];
 
 /**
- * Keeps an image until the page closes, and returns its id: two FNV-style hashes and its length.
+ * Returns a name for a text: two FNV-style hashes and its length.
+ * @param {string} text
+ */
+export function contentId(text) {
+  let [first, second] = [0x811c9dc5, 0x9e3779b9];
+  for (let index = 0; index < text.length; index += 1) {
+    first = Math.imul(first ^ text.charCodeAt(index), 0x01000193);
+    second = Math.imul(second ^ (first >>> 15), 0x85ebca6b);
+  }
+  return [first >>> 0, second >>> 0, text.length].map((part) => part.toString(36)).join('-');
+}
+
+/**
+ * Keeps an image until the page closes, and returns its id.
  * @param {string} dataUrl
  */
 export function addImage(dataUrl) {
-  let [first, second] = [0x811c9dc5, 0x9e3779b9];
-  for (let index = 0; index < dataUrl.length; index += 1) {
-    first = Math.imul(first ^ dataUrl.charCodeAt(index), 0x01000193);
-    second = Math.imul(second ^ (first >>> 15), 0x85ebca6b);
-  }
-  const id = `gossip-image:${[first >>> 0, second >>> 0, dataUrl.length].map((part) => part.toString(36)).join('-')}`;
+  const id = `gossip-image:${contentId(dataUrl)}`;
   loaded.set(id, dataUrl);
   return id;
 }

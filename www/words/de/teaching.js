@@ -16,6 +16,8 @@ export default {
     imagesAlone: 'Unter diesen Dateien ist keine Lektion. Öffne Bilder zusammen mit ihrer Markdown-Datei.',
     imagesUnused: 'Diese Dateien ergänzen kein Bild. Ihre Namen müssen denen im Markdown entsprechen.',
     imagesUnsaved: 'Dieser Browser konnte die Bilder nicht speichern. Speichere die Lektion als Markdown oder HTML.',
+    noNotes:
+      'Dies ist die Kopie für Studierende, ohne Notizen. Öffne für deine Notizen die Datei der Lektion oder die Seite aus „Meine Kopie speichern“.',
     fullScreen: 'Klicke für das Vollbild einmal ins andere Fenster.',
     untitled: 'Lektion ohne Titel',
     editor: 'Lektion bearbeiten',
@@ -68,6 +70,7 @@ export default {
     start: 'Starten',
     print: 'Arbeitsblätter erstellen',
     preparing: (/** @type {number} */ lesson, /** @type {number} */ all) => `Lektion ${lesson} von ${all} läuft…`,
+    slides: 'Folien auf dem Arbeitsblatt. Lass alle weg, die eine Antwort verraten.',
     ready: 'Arbeitsblatt und Lösungen sind druckfertig.',
     tooLarge: (/** @type {string} */ limit) => `Ein Plan fasst ${limit} eigene Lektionen. Teile ihn auf.`,
   },
@@ -111,9 +114,8 @@ export default {
     long: 'Dieser Absatz ist zu lang oder zu komplex zum Formatieren; sein Markup erscheint wörtlich.',
     caret: 'Dieser Text gehört zur „^“-Notiz darüber und wird nicht gezeigt. Setze ihn dazu über die Notiz.',
     goal: 'Text unter dem Titel ist das Lernziel auf Arbeitsblättern. Mit einer „##“-Überschrift davor wird er gezeigt.',
-    missingImage:
-      'Dieses Bild fehlt; gezeigt wird seine Beschreibung. Öffne die Lektion mit ihren Bildern oder ihrem Ordner.',
-    remoteImage: 'Bilder werden nie aus dem Web geladen; gezeigt wird die Beschreibung. Verwende eine lokale Kopie.',
+    missingImage: 'Dieses Bild fehlt. Öffne die Lektion mit ihren Bildern oder ihrem Ordner.',
+    remoteImage: 'Bilder werden nie aus dem Web geladen. Verwende eine lokale Kopie.',
     addImages: 'Bilder ergänzen…',
     link: 'Nur Web- und Mailadressen werden zu Links. Dieser erscheint als Text.',
     skipped: 'Dieser eingebettete Inhalt lässt sich nicht zeigen und entfällt.',

@@ -16,6 +16,8 @@ export default {
     imagesAlone: 'No hay ninguna lección entre estos archivos. Abre las imágenes junto con su archivo Markdown.',
     imagesUnused: 'Estos archivos no añaden ninguna imagen. Sus nombres deben coincidir con los del Markdown.',
     imagesUnsaved: 'Este navegador no pudo guardar las imágenes. Guarda la lección como Markdown o HTML.',
+    noNotes:
+      'Esta es la copia para estudiantes, sin notas. Para ver las tuyas, abre el archivo de la lección o la página de «Guardar mi copia».',
     fullScreen: 'Para la pantalla completa, haz clic en la otra ventana.',
     untitled: 'Lección sin título',
     editor: 'Editar la lección',
@@ -69,6 +71,7 @@ export default {
     print: 'Preparar las fichas',
     preparing: (/** @type {number} */ lesson, /** @type {number} */ all) =>
       `Ejecutando la lección ${lesson} de ${all}…`,
+    slides: 'Diapositivas de la ficha. Deja fuera las que revelen una respuesta.',
     ready: 'La ficha y las soluciones están listas para imprimir.',
     tooLarge: (/** @type {string} */ limit) => `Un plan admite ${limit} de lecciones propias. Divídelo.`,
   },
@@ -112,8 +115,8 @@ export default {
     long: 'Este párrafo es demasiado largo o complejo para darle formato, así que su marcado se muestra tal cual.',
     caret: 'Este texto forma parte de la nota «^» anterior y no se proyecta. Ponlo antes de la nota para mostrarlo.',
     goal: 'El texto bajo el título es el objetivo en las fichas. Para proyectarlo, ponle un encabezado «##».',
-    missingImage: 'Falta esta imagen y se muestra su descripción. Abre la lección con sus imágenes o su carpeta.',
-    remoteImage: 'Nunca se descargan imágenes de la web, así que se muestra su descripción. Usa una copia local.',
+    missingImage: 'Falta esta imagen. Abre la lección con sus imágenes o su carpeta.',
+    remoteImage: 'Nunca se descargan imágenes de la web. Usa una copia local.',
     addImages: 'Añadir imágenes…',
     link: 'Solo las direcciones web y de correo son enlaces. Este se muestra como texto.',
     skipped: 'Este contenido incrustado no se puede mostrar y se omite.',
