@@ -34,8 +34,8 @@ export async function followEdits(lessons) {
  */
 export async function checkLessons(lessons, items) {
   for (const item of items) {
-    await lessons.rehearsed(item).catch(({ message }) => {
-      throw new Refusal({ field: '', message: `${nameOf(item)}: ${message}` });
+    await lessons.rehearsed(item).catch((cause) => {
+      throw Object.assign(new Refusal({ field: '', message: `${nameOf(item)}: ${cause.message}` }), { cause });
     });
   }
 }

@@ -27,9 +27,9 @@ function closestTo(text, lessons) {
 }
 
 export class Teaching {
+  editor;
   #app;
   #lessons;
-  #editor;
   #planner;
   #warnings;
   #picker = el('input', { type: 'file', multiple: true, accept: '.md,.markdown,.qmd,.Rmd,.mdx,.txt,image/*' });
@@ -42,11 +42,11 @@ export class Teaching {
   constructor(app, lessons) {
     this.#app = app;
     this.#lessons = lessons;
-    this.#editor = new Editor(app, lessons, async (markdown, id) => {
+    this.editor = new Editor(app, lessons, async (markdown, id) => {
       await lessons.openChecked(markdown, id);
       this.#showWarnings(id);
     });
-    this.#planner = new Planner(app, lessons);
+    this.#planner = new Planner(app, lessons, this.editor);
     this.#warnings = new WarningsPanel(app, lessons);
     for (const picker of [this.#picker, this.#folderPicker]) {
       picker.addEventListener('change', (event) => app.files.openPicked(event, 'lesson'));
@@ -69,11 +69,18 @@ export class Teaching {
     const earlier = closestTo(source, namesakes);
     const updated = await withImages(source, companions, earlier?.markdown);
     const same = myLessons.entries.find((entry) => entry.markdown === updated);
-    if (same) return this.#playAndStore({ markdown: updated, file: same.file }, same.id);
-    if (earlier && confirm(words.myLessons.confirmReplace(earlier.name))) {
-      return this.#playAndStore({ markdown: updated, file }, earlier.id);
-    }
-    return this.#playAndStore({ markdown: await withImages(source, companions), file });
+    const isUpdate = !same && earlier && confirm(words.myLessons.confirmReplace(earlier.name));
+    const replaced = same ?? (isUpdate ? earlier : undefined);
+    const lesson = {
+      markdown: replaced ? updated : await withImages(source, companions),
+      file: same ? same.file : file,
+    };
+    const id = replaced?.id ?? newId();
+    const store = () => {
+      this.#store(lesson, id);
+      return id;
+    };
+    await this.#playAndStore(lesson, id).catch((error) => this.editor.refuse(error, { file, store }));
   }
 
   /**
@@ -96,12 +103,21 @@ export class Teaching {
    * @param {string} [id] Of the stored lesson that it replaces.
    */
   async #playAndStore(lesson, id = newId()) {
-    const replaced = myLessons.get(id);
     await this.#lessons.openChecked(lesson.markdown, id);
+    await this.#store(lesson, id);
+    this.#showWarnings(id);
+  }
+
+  /**
+   * The text is stored at once, and its images by the time that this resolves.
+   * @param {{ markdown: string, file?: string }} lesson
+   * @param {string} id
+   */
+  async #store(lesson, id) {
+    const replaced = myLessons.get(id);
     myLessons.save(lesson, id);
     await storeImages(lesson.markdown);
     if (replaced) releaseImages(replaced.markdown);
-    this.#showWarnings(id);
   }
 
   /** @param {string} id Of the stored lesson that is on screen. */
@@ -121,7 +137,7 @@ export class Teaching {
     const actions = [
       ...(has(text.quote) ? [{ label: text.showQuotes, act: showQuotes }] : []),
       ...(has(text.missingImage) ? [{ label: text.addImages, act: () => this.#picker.click() }] : []),
-      { label: words.myLessons.editor, act: () => this.#editor.open(id) },
+      { label: words.myLessons.editor, act: () => this.editor.open(id) },
     ];
     this.#warnings.show(warnings, actions, notice);
   }
@@ -134,9 +150,9 @@ export class Teaching {
       action();
     };
     const own = namedLessons().map(({ id, markdown, name: title }) => {
-      const play = () => this.#lessons.openPlan(single(markdown, id)).catch(({ message }) => this.#app.refuse(message));
+      const play = () => this.#lessons.openPlan(single(markdown, id)).catch((error) => this.editor.refuse(error));
       return html`<span class="own">${way(title, leave(play))}<button type="button" class="button soft"
-        aria-label="${text.edit}: ${title}" @click=${leave(() => this.#editor.open(id))}>${text.edit}</button></span>`;
+        aria-label="${text.edit}: ${title}" @click=${leave(() => this.editor.open(id))}>${text.edit}</button></span>`;
     });
     // A recording of real nodes takes no commands.
     const canReplay = this.#app.run.shown && this.#app.setup.protocol !== 'recorded';
@@ -145,7 +161,7 @@ export class Teaching {
     return {
       tools: [
         tool(words.plans.title, () => this.#planner.open()),
-        canReplay ? tool(text.fromRun, () => this.#editor.openRun()) : nothing,
+        canReplay ? tool(text.fromRun, () => this.editor.openRun()) : nothing,
         tool(text.openFile, () => this.#picker.click()),
         tool(text.openFolder, () => this.#folderPicker.click()),
       ],

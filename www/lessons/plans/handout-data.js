@@ -2,10 +2,12 @@
 import { replay } from '../../views/slides/replay.js';
 import { stillOf } from '../../views/slides/slide.js';
 import { stepFigure } from '../step-figure.js';
+import { defaultSlides } from './worksheet-slides.js';
 
 /**
- * A lesson that has been run. `images` has a data URL for each step that is pictured.
- * @typedef {{ track: import('../track.js').Track, images: Map<number, string> }} Chapter
+ * A lesson that has been run. `images` has a data URL for each step that is pictured. `chosen` has the first step of
+ * each slide on the worksheet.
+ * @typedef {{ track: import('../track.js').Track, images: Map<number, string>, chosen: Set<number> }} Chapter
  */
 
 /** Finished messages linger for a fixed real time. At this speed they are gone, and do not clutter the picture. */
@@ -54,7 +56,7 @@ export async function prepareHandouts(plan, { app, lessons, signal, onProgress }
         const figure = { ...stepFigure({ track, app }, shows), title: () => '' };
         images.set(place, (await stillOf(figure, source, 'light')).toDataURL());
       }
-      chapters.push({ track, images });
+      chapters.push({ track, images, chosen: defaultSlides(track) });
     }
     return chapters;
   } finally {

@@ -5,8 +5,8 @@ import { words } from '../../words/words.js';
 import { printedSlide } from '../custom/slide-view.js';
 import { wordsOf } from '../takes.js';
 import { answerWords, taskWords } from '../turn.js';
+import { itemsAddedAt, slidesOf } from './worksheet-slides.js';
 
-/** @import { Item } from '../custom/types.js' */
 /** @import { Chapter } from './handout-data.js' */
 
 const STYLE = `
@@ -16,6 +16,7 @@ body { max-width: 180mm; margin: auto; font: 10pt/1.3 Arial, sans-serif; color: 
 button { float: right; padding: 0.5em 1.5em; font: inherit; }
 h1 { margin: 0.5em 0; font-size: 17pt; }
 h2 { margin: 0.6em 0 0.3em; font-size: 13pt; break-after: avoid; }
+h3 { margin: 0.7em 0 0.2em; font-size: 11pt; break-after: avoid; overflow-wrap: anywhere; }
 small { font-weight: 400; }
 p { margin: 0.3em 0; overflow-wrap: anywhere; white-space: pre-line; }
 article { margin-top: 1em; border-top: 1.5pt solid; }
@@ -23,7 +24,7 @@ article { margin-top: 1em; border-top: 1.5pt solid; }
 .key article + article { break-before: page; }
 .key { font-size: 9.5pt; }
 ol { margin: 0.3em 0; padding-left: 1.8em; }
-li p { margin: 0.15em 0; }
+li :is(p, h3) { margin: 0.15em 0; }
 .options { display: flex; flex-wrap: wrap; gap: 0 2em; }
 /* At the full width of the page, a figure's text is nearly as large as the body text. */
 img { display: block; width: 100%; }
@@ -67,49 +68,21 @@ function captionsAt({ track }, place) {
 }
 
 /**
- * Returns the lists, tables, code and images of a step's slide.
- * @param {import('../types.js').Step} [step]
- */
-function itemsOf(step) {
-  const panel = step?.show?.at(-1);
-  return ((typeof panel === 'object' && panel.items) || []).filter(({ type }) => type !== 'title');
-}
-
-/**
- * Returns whether `other` has all of `item`'s text. That is the case after a slide reveals another fragment.
- * @param {Item} item
- * @param {Item} [other]
- */
-function isPartOf(item, other) {
-  const spans = item.type === 'code' ? [item] : item.type === 'table' ? item.rows.flat(2) : item.spans;
-  return (
-    other?.type === item.type && spans.every(({ text }) => other.text.includes(text.replaceAll('\u2028', ' ').trim()))
-  );
-}
-
-/**
- * Returns a step's slide, unless the next printed step has all of it too.
- * @param {Chapter} chapter
- * @param {number} place
- * @param {number} [next]
- */
-function slideAt({ track }, place, next = -1) {
-  const [items, later] = [place, next].map((at) => itemsOf(track.lesson.steps[at]));
-  const isRepeated = items.every((item, index) => isPartOf(item, later[index]));
-  return isRepeated ? nothing : printedSlide(items, (text) => track.words(text));
-}
-
-/**
- * Renders steps, and skips any caption that repeats the previous step's.
+ * Renders the captions and the items of some steps. A Markdown lesson's first caption is a heading.
  * @param {Chapter} chapter
  * @param {number[]} places
+ * @param {string[]} [printed] The captions above, which are not repeated.
  */
-function stepsAt(chapter, places) {
-  const captions = places.map((place) => captionsAt(chapter, place));
-  return places.map((place, index) => {
-    const text = captions[index].filter((caption) => !captions[index - 1]?.includes(caption)).join('\n');
-    return [text ? html`<p dir="auto">${text}</p>` : nothing, slideAt(chapter, place, places[index + 1])];
+function stepsAt(chapter, places, printed = []) {
+  const { track } = chapter;
+  const captions = [...new Set(places.flatMap((place) => captionsAt(chapter, place)))];
+  const hasHeading = track.lesson.id === 'custom' && !track.lesson.steps[places[0]].reveals;
+  const lines = captions.map((text, index) => {
+    if (printed.includes(text)) return nothing;
+    return hasHeading && index === 0 ? html`<h3 dir="auto">${text}</h3> ` : html`<p dir="auto">${text}</p> `;
   });
+  const items = places.flatMap((place) => itemsAddedAt(track, place));
+  return [lines, items.length > 0 ? printedSlide(items, (text) => track.words(text)) : nothing];
 }
 
 /**
@@ -135,19 +108,24 @@ function questionAt({ track }, place, marked) {
 }
 
 /**
- * Each question with its setup, or else the captions that lead up to it. A lesson without questions gets room for observations.
+ * The chosen slides, or a built-in lesson's setup in their place. Each question gets room for observations, and so does
+ * the end of a lesson without any.
  * @param {Chapter} chapter
  */
 function worksheet(chapter) {
-  const { steps } = chapter.track.lesson;
-  const asked = [...steps.keys()].filter((place) => steps[place].asks);
-  const ends = asked.length > 0 ? asked : [steps.length - 1];
-  return ends.map((end, index) => {
-    const lead = [...steps.keys()].slice(index ? ends[index - 1] + 1 : 0, end + 1).filter((at) => !steps[at].reveals);
-    const { setup } = wordsOf(chapter.track.lesson);
-    const text = setup ? html`<p>${chapter.track.words(setup)}</p>` : stepsAt(chapter, lead);
+  const { track, chosen } = chapter;
+  const { setup } = wordsOf(track.lesson);
+  const all = slidesOf(track);
+  const slides = all.filter(({ places }) => chosen.has(places[0]));
+  const ending = all.some(({ asks }) => asks) ? undefined : slides.at(-1);
+  return slides.map((slide, index) => {
+    const printed = slides[index - 1]?.places.flatMap((place) => captionsAt(chapter, place));
+    const steps = setup ? nothing : stepsAt(chapter, slide.places, printed);
+    if (!slide.asks && slide !== ending) return steps;
+    const end = slide.places[slide.places.length - 1];
     const lines = Array.from({ length: WRITING_LINES }, (_, line) => blank(line === 0 ? words.handout.observe : ''));
-    return html`${text}<section>${imageAt(chapter, end)}${questionAt(chapter, end, false)}${lines}</section>`;
+    return html`${setup ? html`<p>${track.words(setup)}</p>` : steps}
+      <section>${imageAt(chapter, end)}${questionAt(chapter, end, false)}${lines}</section>`;
   });
 }
 
@@ -156,10 +134,7 @@ function answerKey(chapter) {
   const { track } = chapter;
   const { why, takeaway, teacher, result = '', so = '' } = wordsOf(track.lesson);
   const steps = track.lesson.steps.map(
-    (
-      { reveals, asks, note = '' },
-      place,
-    ) => html`<li><p>${captionsAt(chapter, place).join('\n')}</p>${slideAt(chapter, place, place + 1)}
+    ({ reveals, asks, note = '' }, place) => html`<li>${stepsAt(chapter, [place])}
       ${questionAt(chapter, place, true)}
       ${reveals ? labeled(words.speaker.answer, track.words(result) || track.option(track.questionAt(place).answer)) : nothing}
       ${reveals ? track.words(so) : nothing}${asks ? nothing : labeled(words.speaker.notes, track.words(note))}

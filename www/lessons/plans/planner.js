@@ -3,6 +3,7 @@ import { Dialog } from '../../ui/dialog.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { COURSE } from '../course.js';
+import { LessonError } from '../custom/lesson-error.js';
 import { minutesOf } from '../custom/outline.js';
 import { myPlans, namedLessons, refreshed } from '../custom/store.js';
 import { checkLessons } from '../edits.js';
@@ -11,6 +12,7 @@ import { wordsOf } from '../takes.js';
 import { openHandout } from './handout.js';
 import { prepareHandouts } from './handout-data.js';
 import { hasMarkdown, nameOf, presets, sharedPlan } from './plan.js';
+import { slideBoxes } from './slide-boxes.js';
 
 /** @import { Plan, PlanItem } from './plan.js' */
 /** @typedef {{ target: HTMLInputElement }} InputEvent */
@@ -29,18 +31,31 @@ export class Planner {
   #dialog = new Dialog('planner', { isBusy: () => this.#progress !== '', onClose: () => this.#printing.abort() });
   #app;
   #lessons;
+  #editor;
   #id = '50';
   #error = '';
+  /**
+   * The mistake in a lesson that `#error` names, if it does.
+   * @type {LessonError | undefined}
+   */
+  #mistake;
   #progress = '';
   #printing = new AbortController();
   /** @type {import('./handout-data.js').Chapter[] | null} */
   #chapters = null;
+  /**
+   * The slides ticked for each lesson's worksheet, by the lesson's content. They last until the page closes.
+   * @type {Map<string, Set<number>>}
+   */
+  #chosen = new Map();
 
   /**
    * @param {import('../../app.js').App} app
    * @param {import('../lessons.js').Lessons} lessons
+   * @param {import('../custom/editor.js').Editor} editor
    */
-  constructor(app, lessons) {
+  constructor(app, lessons, editor) {
+    this.#editor = editor;
     this.#app = app;
     this.#lessons = lessons;
     myPlans.onChangeElsewhere(() => this.#dialog.isOpen && this.#draw());
@@ -70,6 +85,7 @@ export class Planner {
     this.#id = id;
     this.#chapters = null;
     this.#progress = '';
+    this.#mistake = undefined;
     this.#error = myPlans.unsaved.has(id) ? words.myLessons.unsaved : '';
     this.#draw();
   }
@@ -115,9 +131,18 @@ export class Planner {
       ${way(text.start, () => this.#withPlan((plan) => this.#start(plan)), 'primary', isEmpty)}
       ${way(words.myLessons.share, () => this.#withPlan((plan) => this.#share(plan)), '', isEmpty)}
       ${this.#printButtons(isEmpty)}
-      <p aria-live="polite" class=${this.#error ? 'error' : 'hint'}>${status}</p>`;
+      <p aria-live="polite" class=${this.#error ? 'error' : 'hint'}>${status}</p>
+      ${this.#mistake ? this.#editButton(this.#mistake) : nothing}`;
     this.#dialog.render({ title: text.title, body, footer });
     this.#list('plan').value = id;
+  }
+
+  /** @param {LessonError} mistake */
+  #editButton(mistake) {
+    return way(words.myLessons.edit, () => {
+      this.#dialog.close();
+      this.#editor.openAt(mistake);
+    });
   }
 
   /** @param {string} id */
@@ -132,6 +157,7 @@ export class Planner {
   #row(lessons, index) {
     const { name, minutes } = summaryOf(lessons[index]);
     const others = lessons.toSpliced(index, 1);
+    const chapter = typeof lessons[index] === 'string' ? undefined : this.#chapters?.[index];
     const button = (/** @type {'up' | 'down' | 'remove'} */ action, /** @type {string} */ sign, to = index) => {
       const onClick = () => {
         this.#edit({ lessons: action === 'remove' ? others : others.toSpliced(to, 0, lessons[index]) });
@@ -142,7 +168,8 @@ export class Planner {
         ?disabled=${to < 0 || to >= lessons.length} @click=${onClick}>${sign}</button>`;
     };
     return html`<li><span>${index + 1}. ${name}</span><span class="hint">${words.course.minutes(minutes)}</span>
-      ${button('up', '↑', index - 1)}${button('down', '↓', index + 1)}${button('remove', '×')}</li>`;
+      ${button('up', '↑', index - 1)}${button('down', '↓', index + 1)}${button('remove', '×')}
+      ${chapter ? slideBoxes(chapter) : nothing}</li>`;
   }
 
   /**
@@ -167,12 +194,15 @@ export class Planner {
   async #withPlan(action) {
     const plan = this.#plan;
     this.#error = '';
+    this.#mistake = undefined;
     try {
       const ownLessons = plan.lessons.filter((item) => typeof item !== 'string');
       await checkLessons(this.#lessons, ownLessons);
       await action(plan);
     } catch (error) {
-      this.#error = /** @type {Error} */ (error).message;
+      const { message, cause } = /** @type {Error} */ (error);
+      this.#error = message;
+      if (cause instanceof LessonError) this.#mistake = cause;
     }
     this.#draw();
   }
@@ -199,8 +229,15 @@ export class Planner {
     };
     const chapters = await prepareHandouts(plan, { app: this.#app, lessons: this.#lessons, signal, onProgress });
     if (signal.aborted) return;
+    for (const [index, chapter] of chapters.entries()) {
+      const key = JSON.stringify(plan.lessons[index]);
+      chapter.chosen = this.#chosen.get(key) ?? chapter.chosen;
+      this.#chosen.set(key, chapter.chosen);
+    }
     this.#chapters = chapters;
     this.#progress = words.plans.ready;
+    this.#draw();
+    this.#dialog.element.querySelector('li:has(fieldset)')?.scrollIntoView({ block: 'nearest' });
   }
 
   #delete() {
