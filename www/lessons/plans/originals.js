@@ -81,8 +81,9 @@ export async function withOriginals(hash, plan) {
   if (kept) return kept;
   const inPage = await lessonsInPage();
   const mine = myLessons.entries.map(({ markdown, id }) => ({ markdown, id })).toReversed();
-  // A plan keeps the text of a lesson that was deleted.
-  const stored = [...mine, ...myPlans.entries.flatMap(({ lessons }) => lessons.filter(hasMarkdown))];
+  // A plan keeps the text of a lesson that was deleted, and the tab may know a lesson under an older form of its link.
+  const plans = [...myPlans.entries, ...originals.flatMap(([, other]) => readPlan(other) ?? [])];
+  const stored = [...mine, ...plans.flatMap(({ lessons }) => lessons.filter(hasMarkdown))];
   /** @type {Map<OwnLesson, string>} */
   const copyIds = new Map();
   const originalOf = (/** @type {PlanItem} */ item) => {
