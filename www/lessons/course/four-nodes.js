@@ -32,7 +32,7 @@ export default {
       'Once per round, each node that has an update sends it to one of the other three, chosen at random. Node 1 ' +
       'has just written “{pizza}”.',
     steps: {
-      talk: 'Lunch again, but now nodes send in step and never stop. Node 1 writes an update: “{pizza}”.',
+      talk: 'Four nodes pick lunch. They send in step and never stop. Node 1 writes an update: “{pizza}”.',
       guess: 'Nobody is in charge. Once a round, every node with the update sends it to one random peer.',
       second: [
         'Now two nodes send.',

@@ -21,7 +21,6 @@ const RACE = {
   does: ['inject 1 {pizza}'],
   until: 'all know',
   show: ['stage', { kind: 'plot', plot: 'waiting' }],
-  view: { counts: false },
 };
 
 /** @param {Take} take */
@@ -108,8 +107,7 @@ export default {
       ],
       both: [
         'Push-pull does both in every exchange.',
-        'Push: {pushAll} rounds, {pushSent} messages. Pull: {pullAll} and {pullSent}. ' +
-          'Push-pull: {bothAll} and {bothSent}.',
+        'Push-pull does both at once: {bothAll} rounds, {bothSent} messages. Push sent {pushSent}, and pull {pullSent}.',
       ],
       swap: [
         'Back to the last three of 12 nodes, now with push-pull.',
@@ -150,10 +148,12 @@ export default {
       'savings.',
   },
   scenario: 'gossip 8; protocol rumor; nodes 12; seed 6; set mode push; set clock rounds',
+  // A count in the middle would widen the ring, so that the nodes would move from step to step.
+  view: { counts: false },
   steps: [
     { name: 'start', on: SMALL, does: ['inject 1 {pizza}'], until: '9 know', duration: 6 },
     { name: 'guess', on: SMALL, asks: ['push', 'pull', 'same'], view: { focus: WAITING } },
-    { name: 'pushTail', on: 'main', until: '1 round', duration: 1.5, view: { trail: true, counts: false } },
+    { name: 'pushTail', on: 'main', until: '1 round', duration: 1.5, view: { trail: true } },
     {
       name: 'pullTail',
       on: 'asking',
@@ -161,7 +161,7 @@ export default {
       until: '1 round',
       duration: 2,
       reveals: true,
-      view: { traffic: { nodes: WAITING }, messages: { request: { to: INFORMED } }, trail: true, counts: false },
+      view: { traffic: { nodes: WAITING }, messages: { request: { to: INFORMED } }, trail: true },
     },
     { name: 'push', on: 'push', ...RACE, duration: 8 },
     { name: 'pull', on: 'pull', ...RACE, duration: 6 },
@@ -172,7 +172,7 @@ export default {
       does: ['set mode push-pull'],
       until: '1 round',
       duration: 3,
-      view: { traffic: { nodes: WAITING }, trail: true, counts: false },
+      view: { traffic: { nodes: WAITING }, trail: true },
     },
     { name: 'cost', on: 'pull', show: [{ kind: 'plot', plot: 'traffic' }] },
   ],

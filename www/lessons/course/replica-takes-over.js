@@ -48,7 +48,7 @@ const lesson = {
       calm: 'Redis master 1 holds a shard: a third of the key slots. If it crashes, who promotes its replica?',
       guess: [
         'Master 1 crashes, and master 2’s PING gets no reply.',
-        'After 2 s, both masters mark node 1 PFAIL: possibly failed. Neither has told the other yet.',
+        'Their PINGs time out after 2 s, so each master marks node 1 PFAIL on its own: possibly failed.',
       ],
       report: [
         'Every PING reports which nodes its sender suspects.',
@@ -65,10 +65,10 @@ const lesson = {
       ],
       end: [
         'The same failover again, without a pause.',
-        'Suspecting node 1 took {suspicion}. Its replica then waited, and won the vote.',
+        'PFAIL took {suspicion}: the wait for the next PING, plus its 2 s timeout. The election took the rest.',
       ],
     },
-    question: 'Who must agree before node 1 counts as dead?',
+    question: 'Any node can be cut off. Who must agree that node 1 is dead?',
     options: {
       one: 'Any one master',
       replica: 'Node 1’s replica',

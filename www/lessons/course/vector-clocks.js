@@ -19,7 +19,7 @@ export default {
       'giving [n2: 2, n4: 0], and node 4 adds tea, giving [n2: 1, n4: 1]. A version replaces another only if ' +
       'every counter is at least as high.',
     steps: {
-      first: 'In Dynamo, a shopping cart’s vector clock counts the writes through node 2 (n2) and node 4 (n4).',
+      first: 'Which copy of a cart is newer? Its vector clock counts writes via node 2 (n2) and node 4 (n4).',
       left: 'Node 2 adds salad, and its counter goes up to 2.',
       right: 'A partition hides the salad from node 4. It adds tea, and its own counter goes up to 1.',
       guess: 'One version replaces another only if it is at least as high in every counter.',

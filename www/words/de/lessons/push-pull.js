@@ -28,8 +28,7 @@ export default {
     ],
     both: [
       'Push-Pull tut bei jedem Austausch beides.',
-      'Push: {pushAll} Runden, {pushSent} Nachrichten. Pull: {pullAll} und {pullSent}. ' +
-        'Push-Pull: {bothAll} und {bothSent}.',
+      'Push-Pull tut beides zugleich: {bothAll} Runden, {bothSent} Nachrichten. Push: {pushSent}, Pull: {pullSent}.',
     ],
     swap: [
       'Zurück zu den letzten drei von 12 Knoten, nun mit Push-Pull.',

@@ -10,7 +10,7 @@ export default {
     calm: 'Redis-Master 1 hält einen Shard, ein Drittel der Slots. Wer befördert notfalls seine Replik?',
     guess: [
       'Master 1 stürzt ab, und das PING von Master 2 bleibt ohne Antwort.',
-      'Nach 2 s setzen beide Master Knoten 1 auf PFAIL: vielleicht tot. Keiner weiß es vom anderen.',
+      'Ihre PINGs laufen nach 2 s ab. Jeder Master setzt Knoten 1 für sich auf PFAIL: vielleicht tot.',
     ],
     report: [
       'Jedes PING meldet, wen sein Absender verdächtigt.',
@@ -27,10 +27,10 @@ export default {
     ],
     end: [
       'Noch einmal derselbe Failover, ohne Pause.',
-      'Der Verdacht gegen Knoten 1 kam nach {suspicion}. Dann wartete seine Replik und gewann die Wahl.',
+      'PFAIL kam nach {suspicion}: Warten aufs nächste PING, dann 2 s Timeout. Den Rest brauchte die Wahl.',
     ],
   },
-  question: 'Wer muss zustimmen, damit Knoten 1 als tot gilt?',
+  question: 'Jeder kann abgetrennt sein. Wer muss 1 für tot halten?',
   options: {
     one: 'Irgendein Master',
     replica: 'Die Replik von Knoten 1',

@@ -6,7 +6,7 @@ export default {
     'Salat hinzu, [n2: 2, n4: 0], und Knoten 4 Tee, [n2: 1, n4: 1]. Eine Version ersetzt eine andere nur, wenn ' +
     'keiner ihrer Zähler kleiner ist.',
   steps: {
-    first: 'In Dynamo zählt die Vektoruhr eines Warenkorbs das Schreiben über Knoten 2 (n2) und 4 (n4).',
+    first: 'Welcher Warenkorb ist neuer? Seine Vektoruhr zählt das Schreiben über Knoten 2 (n2) und 4 (n4).',
     left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
     right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er fügt Tee hinzu: Sein Zähler wird 1.',
     guess: 'Eine Version ersetzt eine andere nur, wenn keiner ihrer Zähler kleiner ist.',

@@ -28,8 +28,7 @@ export default {
     ],
     both: [
       'Push-pull hace ambas cosas en cada intercambio.',
-      'Push: {pushAll} rondas, {pushSent} mensajes. Pull: {pullAll} y {pullSent}. ' +
-        'Push-pull: {bothAll} y {bothSent}.',
+      'Push-pull hace ambas cosas: {bothAll} rondas, {bothSent} mensajes. Push envió {pushSent}, y pull {pullSent}.',
     ],
     swap: [
       'Volvemos a los tres últimos de 12 nodos, ahora con push-pull.',

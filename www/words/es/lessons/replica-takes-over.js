@@ -8,7 +8,7 @@ export default {
     calm: 'El maestro 1 tiene un shard: un tercio de los slots. Si cae, ¿quién asciende a su réplica?',
     guess: [
       'El maestro 1 se cae, y el PING del maestro 2 queda sin respuesta.',
-      'Tras 2 s, ambos maestros marcan al nodo 1 como PFAIL: posible fallo. Aún no se lo han dicho.',
+      'Sus PING vencen a los 2 s, y cada maestro marca por su cuenta al 1 como PFAIL: posible fallo.',
     ],
     report: [
       'Cada PING indica de qué nodos sospecha su emisor.',
@@ -25,10 +25,10 @@ export default {
     ],
     end: [
       'El mismo relevo otra vez, sin pausas.',
-      'Sospechar del nodo 1 llevó {suspicion}. Luego su réplica esperó y ganó la votación.',
+      'PFAIL llevó {suspicion}: la espera al siguiente PING, más sus 2 s de plazo. El resto, la elección.',
     ],
   },
-  question: '¿Quién debe confirmar que el nodo 1 está muerto?',
+  question: 'Cualquiera puede aislarse. ¿Quién debe dar por muerto al 1?',
   options: {
     one: 'Un maestro cualquiera',
     replica: 'La réplica del nodo 1',
