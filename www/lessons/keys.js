@@ -1,4 +1,4 @@
-/** A lesson's keys: a question takes digits, letters and Enter, and arrows and Space lead through the steps. */
+/** A lesson's keys: digits and letters choose an answer, Enter locks it in, and arrows and Space lead through the steps. */
 
 import { words } from '../words/words.js';
 
@@ -57,6 +57,7 @@ export function pressKey(app, lessons, { key, repeat, target }) {
   const option = track.asks && key.length === 1 ? track.step.asks?.[place] : undefined;
   if (option) lessons.choose(option);
   else if (key === 'Enter' && track.asks && track.guess !== null) lessons.next();
+  else if (key === 'Enter' && lessons.turn.offersLock) lessons.turn.lockIn();
   else if (key === 'Escape' && lessons.showsSummary) lessons.toggleSummary();
   else if (key === 'ArrowRight' || (key === ' ' && !track.runs)) forward(app, lessons);
   else if (key === 'ArrowLeft') lessons.back();

@@ -48,11 +48,14 @@ export class Speech {
   /** The caption while the step played, until the step or its result changes. */
   #heard = '';
 
-  /** @param {Track | null} track Null while no step is on screen. */
-  update(track) {
+  /**
+   * @param {Track | null} track Null while no step is on screen.
+   * @param {string} [task] A task that is done, if no answer opens to say so.
+   */
+  update(track, task = '') {
     if (track?.runs) this.#heard = track.sentence;
     else if (track?.result !== this.#heard) this.#heard = '';
-    const text = track ? speechOf(track, this.#heard) : '';
+    const text = track ? speechOf(track, this.#heard) : task;
     if (text !== this.#spoken) announce('lesson', text);
     this.#spoken = text;
   }

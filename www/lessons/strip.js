@@ -43,20 +43,25 @@ export const onward = (lessons) =>
 function answerButton({ turn }) {
   if (!turn.answer) return nothing;
   const { showAnswer, hideAnswer } = words.lesson;
-  return way(steadyLabel(turn.showsAnswer ? hideAnswer : showAnswer, [showAnswer, hideAnswer]), () => turn.toggleAnswer());
+  const label = steadyLabel(turn.showsAnswer ? hideAnswer : showAnswer, [showAnswer, hideAnswer]);
+  return way(label, () => turn.toggleAnswer(), turn.awaitsReading && !turn.showsAnswer ? 'primary' : '');
 }
 
 /**
- * The answer to the task, once it is asked for. The region is there before, so that a screen reader speaks it.
+ * The answer to the task, or a slider's miss. The region is there before, so that a screen reader speaks it.
  * @param {Lessons} lessons
  */
 export function solution(lessons) {
   const { answer, showsAnswer } = lessons.turn;
   if (!answer) return nothing;
-  const { hasOtherRun, isReached } = lessons.turn;
-  const label = isReached ? words.lesson.reached : hasOtherRun ? words.lesson.originalAnswer : words.lesson.answer;
+  const { hasOtherRun, status, miss, isDictated } = lessons.turn;
+  const say = words.lesson;
+  const asked = hasOtherRun ? say.originalAnswer : say.answer;
+  const done = isDictated ? `✓ ${say.answer}` : say.reached;
+  const label = status === 'done' ? done : asked;
   const text = html`<p dir="auto"><b>${label}</b> ${answer}${challengeLink(lessons)}</p>`;
-  return html`<div class="lesson-solution" aria-live="polite">${showsAnswer ? text : nothing}</div>`;
+  const hint = miss ? html`<p dir="auto"><b>${say.incorrect}</b> ${miss}</p>` : nothing;
+  return html`<div class="lesson-solution" aria-live="polite">${showsAnswer ? text : hint}</div>`;
 }
 
 /**
@@ -110,9 +115,12 @@ function ways(lessons, track, hasQuestion) {
   let label = next;
   if (hasQuestion && isDue) label = lock;
   if (!hasQuestion && track.over) label = lessons.study.offersExplanation ? seeWhy : lastWay(lessons);
+  const { turn } = lessons;
+  if (turn.offersLock) label = lock;
+  const act = () => (turn.offersLock ? turn.lockIn() : lessons.next());
   const isFirst = track.isFirst && !lessons.neighbor(-1);
   return html`<div class="ways">${way(previous, () => lessons.back(), lessons.offersBack ? 'primary' : '', isFirst)}
-    ${way(steadyLabel(label, [next, lock, seeWhy, lastWay(lessons)]), () => lessons.next(), isDue ? 'default primary' : 'default')}</div>`;
+    ${way(steadyLabel(label, [next, lock, seeWhy, lastWay(lessons)]), act, isDue ? 'default primary' : 'default')}</div>`;
 }
 
 /** @param {Lessons} lessons */

@@ -1,9 +1,12 @@
 /** “Your turn”: a finished lesson hands over the controls, and keeps its task and the next lesson on screen. */
+import { lineCaption } from '../captions/story-lines.js';
+import { ignoreAbort } from '../engine/pool.js';
 import { fitsStraightWall, sidesOf } from '../stage/layout/sides.js';
 import { isTouchDevice } from '../ui/pointer.js';
-import { words } from '../words/words.js';
-import { outcomesSince } from './goals.js';
+import { translated, words } from '../words/words.js';
+import { ownLines, statusOf } from './goals.js';
 import { filled, wordsOf } from './takes.js';
+import { valueText } from './variation.js';
 import { kindsOf, resolveSpec } from './view-specs.js';
 
 /** @import { Track } from './track.js' */
@@ -36,8 +39,13 @@ export class Turn {
   #isRegrouped = false;
   /** Whether the task's answer is open. */
   showsAnswer = false;
-  /** Whether the run on screen has reached the task's goal. */
-  isReached = false;
+  /** @type {import('./goals.js').TaskStatus} */
+  status = 'new';
+  /**
+   * The slider's position that was locked in. The verdict is null while it is being found.
+   * @type {{ index: number, verdict: import('./goals.js').Verdict | null } | null}
+   */
+  #locked = null;
 
   /**
    * @param {import('../app.js').App} app
@@ -59,6 +67,11 @@ export class Turn {
     return this.isOn && this.#track?.lesson.nextIn === 'slider';
   }
 
+  /** Whether the task names its actions, rather than a goal. */
+  get isDictated() {
+    return this.#track?.lesson.nextActions !== undefined;
+  }
+
   /** The answer to the task that the user is working on, or '' if it has none. */
   get answer() {
     return this.#track && this.isOn ? answerWords(this.#track) : '';
@@ -76,20 +89,71 @@ export class Turn {
     this.#app.refresh();
   }
 
-  /** The task that the user is working on, or ''. */
+  /** The task that the user is working on, after a word on where it stands, or ''. */
   get task() {
     if (!this.#track || !this.isOn) return '';
-    return this.isReached ? words.lesson.done(taskWords(this.#track)) : taskOf(this.#track);
+    const { tryNext, underway, notYet, done } = words.lesson;
+    const say = { new: tryNext, underway, unmet: notYet, missed: notYet, done }[this.status];
+    const task = taskWords(this.#track);
+    return task && say(task);
   }
 
-  /** The task, until the user has acted on the run. The run's own caption would suggest something else. */
+  /** The task, until the user has acted on the run. Then it is '', unless the run's own caption would not do. */
   get caption() {
     const { run, view } = this.#app;
     // One node's view and a chosen line of the story need their own captions.
-    if (view.eyes || view.question.picked) return '';
+    if (view.eyes || view.question.picked || view.lesson.turnStart === null || !this.task) return '';
+    if (run.acts.length === view.lesson.acts) return this.task;
+    if (this.status === 'missed') return words.lesson.missed;
     // The run's captions need a stage that shows its questions.
-    const isDue = run.acts.length === view.lesson.acts || this.#views || view.isPlain || view.lesson.hidesCount;
-    return view.lesson.turnStart !== null && isDue ? this.task : '';
+    if (!this.#views && !view.isPlain) return '';
+    const latest = ownLines(run.shown, view.lesson.acts).at(-1);
+    return latest ? lineCaption(run, latest) : this.task;
+  }
+
+  /** Whether the task is done, but its result is in a picture, which the user reads before asking for the answer. */
+  get awaitsReading() {
+    const { nextShow, nextControls } = this.#track?.lesson ?? {};
+    return this.status === 'done' && this.isDictated && (nextShow !== undefined || nextControls?.hasCount === false);
+  }
+
+  /** Whether the main button locks in the slider's position. */
+  get offersLock() {
+    return this.isAtSlider && this.status !== 'done' && !this.showsAnswer;
+  }
+
+  /** Whether a locked position is being judged. */
+  get isJudging() {
+    return this.isAtSlider && this.#locked?.verdict === null;
+  }
+
+  /** Why the position that was locked in is not the answer, or ''. */
+  get miss() {
+    const values = this.#track?.lesson.slider?.values;
+    const { index = 0, verdict } = this.#locked ?? {};
+    if (!this.isAtSlider || !values || !verdict || verdict === 'correct') return '';
+    return words.lesson.sliderMisses[verdict](valueText(values[index]));
+  }
+
+  /** Takes the slider's position as the user's answer. */
+  async lockIn() {
+    const track = this.#track;
+    const slider = track?.lesson.slider;
+    if (!track || !slider || !this.offersLock) return;
+    const index = this.#lessons.slider.indexIn(track, slider);
+    const pending = { index, verdict: null };
+    this.#locked = pending;
+    this.#app.refresh();
+    const judged = this.#lessons.slider.judge(track, slider, index).catch(ignoreAbort);
+    const verdict = await judged.catch(({ message }) => this.#app.say(translated(message)));
+    if (this.#locked === pending) this.#locked = verdict ? { index, verdict } : null;
+    this.#app.refresh();
+  }
+
+  /** Starts a task in free play over, in the run that it was written for. */
+  async tryAgain() {
+    this.showsAnswer = false;
+    if (this.#track) await this.#handOver(this.#track, true);
   }
 
   /** Opens the place where the task can be done. */
@@ -101,6 +165,7 @@ export class Turn {
     const { nextIn } = track.lesson;
     if (lessons.showsSummary) lessons.toggleSummary();
     this.showsAnswer = false;
+    this.#locked = null;
     // The editor states its own task.
     if (nextIn === 'program' && nextIn in app.gate.actions) return app.press(nextIn);
     if (nextIn !== 'slider') return this.#handOver(track);
@@ -140,8 +205,9 @@ export class Turn {
   /**
    * Starts free play in the run that the task is about.
    * @param {Track} track
+   * @param {boolean} [isRetry]
    */
-  async #handOver(track) {
+  async #handOver(track, isRetry = false) {
     const app = this.#app;
     const { nextFrom } = track.lesson;
     const hasTask = taskOf(track) !== '';
@@ -151,7 +217,7 @@ export class Turn {
     }
     const { setup, at } = track.runAfter(nextFrom ?? track.step.name);
     // The slider may have replaced the run that the task was written for.
-    const needsOwnRun = hasTask && Boolean(nextFrom || track.variation);
+    const needsOwnRun = hasTask && Boolean(isRetry || nextFrom || track.variation);
     if (!needsOwnRun) app.session.end(app.session.activity);
     else if (!(await app.open(setup, { paused: true, isDetour: false }))) return;
     this.#track = track;
@@ -170,22 +236,34 @@ export class Turn {
     if (!track) return;
     if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
-    this.#checkGoal();
+    this.#updateStatus();
     const isAsWritten = this.#hasStage && !this.hasOtherRun;
     this.#record.showTask(this.task, isAsWritten ? this.#track?.lesson.nextControls : undefined);
     this.#showViews();
     this.#keepPicture();
   }
 
-  /** Opens the answer when the goal is reached. Undoing or rewinding takes the check mark back. */
-  #checkGoal() {
+  /** Opens the answer when the task is done. In free play, undoing or rewinding takes the check mark back. */
+  #updateStatus() {
     const { run, view } = this.#app;
     const track = this.#track;
-    const wasReached = this.isReached;
-    if (!track || this.hasOtherRun) this.isReached = false;
-    else if (this.isAtSlider) this.isReached = this.#lessons.slider.isAtGoal(track);
-    else this.isReached = track.lesson.nextGoal?.(outcomesSince(run.shown, view.lesson.turnStart ?? 0)) ?? false;
-    if (this.isReached && !wasReached) this.showsAnswer = true;
+    const wasDone = this.status === 'done';
+    if (!track) this.status = 'new';
+    else if (this.isAtSlider) this.status = this.#sliderStatus(track);
+    else if (this.hasOtherRun) this.status = 'unmet';
+    else this.status = statusOf(track.lesson, ownLines(run.shown, view.lesson.acts), run.shown.now);
+    if (this.status === 'done' && !wasDone && !this.awaitsReading) this.showsAnswer = true;
+  }
+
+  /**
+   * A correct position stays the answer while the user tries others. A miss ends when the slider moves on.
+   * @param {Track} track
+   */
+  #sliderStatus(track) {
+    const { slider } = track.lesson;
+    if (this.#locked?.verdict === 'correct') return 'done';
+    if (slider && this.#locked?.index !== this.#lessons.slider.indexIn(track, slider)) this.#locked = null;
+    return 'new';
   }
 
   /** Keeps the lesson's picture in the run that it handed over. It may be false of another, as a hash ring would be. */

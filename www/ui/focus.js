@@ -69,11 +69,14 @@ function remember(event) {
 }
 
 /**
+ * Takes the focus from a control that was clicked, unless it has `data-keeps-focus`.
  * @param {Event} event
  * @param {string} selector
  */
 function release(event, selector) {
   if (!(event.target instanceof HTMLInputElement) || !event.target.matches(selector)) return;
+  // Safari does not focus a slider that is dragged.
+  if ('keepsFocus' in event.target.dataset) return event.target.focus({ preventScroll: true });
   event.target.blur();
   focusNeutral(event.composedPath());
 }

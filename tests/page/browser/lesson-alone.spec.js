@@ -99,7 +99,7 @@ test('“Your turn” continues the run with the task on screen, one press befor
   await press(page, task);
   await page.getByRole('button', { name: /^Node 2,/ }).click();
   await expect(status(page)).toContainText(words.status.down(2));
-  await expect(page.locator('.lesson-task')).toHaveText(task);
+  await expect(page.locator('.lesson-task')).toContainText(task.replace(words.lesson.tryNext(''), ''));
   await expect(page.locator('.lesson-task')).toBeVisible();
   await page.keyboard.press('PageDown');
   await page.locator('.lesson[data-step="restart-node-3/1"]').waitFor();

@@ -1,4 +1,5 @@
 import { valueText } from '../../../www/lessons/variation.js';
+import { words } from '../../../www/words/words.js';
 import { expect, expectAccessible, test } from './fixtures.js';
 import { lessonOf, settled, stepOf } from './lesson.js';
 
@@ -38,4 +39,31 @@ test('the address follows the slider, and a value or a step that is gone still o
 test('a released link to the storm’s slider still sets it', async ({ page }) => {
   await page.goto('index.html#lesson=storm&step=8&value=3');
   await expect(page.locator('#lesson-slider')).toHaveAttribute('aria-valuetext', '3');
+});
+
+test('a task’s slider keeps the focus after a drag, Enter locks it in, and the remote still leads on', async ({
+  page,
+}) => {
+  await page.goto(`index.html${last.hash}&task`);
+  await settled(page, last.key);
+  const slider = page.locator('#lesson-slider');
+  await page.getByRole('button', { name: words.lesson.lock }).waitFor();
+  await slider.click(); // The middle is 30 s, one short of the goal.
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.lesson-solution')).toContainText(words.lesson.incorrect);
+  await page.keyboard.press('ArrowRight');
+  await expect(slider).toHaveAttribute('aria-valuetext', valueText('35s'));
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.lesson-solution[aria-live]')).toContainText(`${words.lesson.reached} 35 s`);
+  await page.keyboard.press('PageDown');
+  await page.locator('.lesson[data-step="poisoned/1"]').waitFor();
+});
+
+test('in Present, a task’s slider leaves Right to the remote', async ({ page }) => {
+  await page.goto(`index.html${last.hash}&task`);
+  await page.getByRole('button', { name: words.lesson.lock }).waitFor();
+  await page.keyboard.press('F5');
+  await page.locator('#lesson-slider').click();
+  await page.keyboard.press('ArrowRight');
+  await page.locator('.lesson[data-step="poisoned/1"]').waitFor();
 });

@@ -210,17 +210,3 @@ test('the speaker’s view follows a blank screen and What if, and a plan’s en
   await speaker.keyboard.press('PageUp');
   await settled(page, 'custom/2');
 });
-
-test('a task at the slider is marked as done only at its goal, and its answer opens', async ({ page }) => {
-  const last = stepOf('tombstones', 'last');
-  await page.goto(`index.html${last.hash}&task`);
-  await settled(page, last.key);
-  const slider = page.locator('#lesson-slider');
-  // The node is down for 30 s, so 45 s is enough but not the shortest.
-  await slider.fill('5');
-  await expect(page.locator('.lesson-result')).toContainText('45');
-  await expect(page.locator('#sentence')).not.toContainText('✓');
-  await slider.fill('4');
-  await expect(page.locator('#sentence')).toContainText('✓');
-  await expect(page.locator('.lesson-solution[aria-live]')).toContainText(`${words.lesson.reached} 35 s`);
-});

@@ -35,6 +35,10 @@ export function pressInLesson(label) {
   buttons.find(({ textContent }) => textContent.trim() === label).click();
 }
 
+const textOf = (selector) => document.querySelector(selector)?.textContent.trim() ?? '';
+export const taskLine = () => textOf('.lesson-task span');
+export const solutionText = () => textOf('.lesson-solution');
+
 export async function beginTask(lesson) {
   await openStep(lesson, lesson.steps.at(-1).name);
   pressInLesson(words.lesson.playOn);
@@ -55,7 +59,7 @@ export const actionsIn = (selector) =>
   [...document.querySelectorAll(`:is(${selector}) [data-action]`)].map(({ dataset }) => dataset.action);
 
 function assertNoRivalQuestion() {
-  if (!caption().startsWith(words.lesson.tryNext(''))) assert.doesNotMatch(caption(), /\?/);
+  if (caption() !== taskLine()) assert.doesNotMatch(caption(), /\?/);
 }
 
 export const student = {

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { numberOf } from '../../../www/engine/facts.js';
 import { carts } from '../../../www/lessons/carts.js';
 import { COURSE } from '../../../www/lessons/course.js';
-import { reachesGoal } from '../../../www/lessons/goals.js';
+import { verdictAt } from '../../../www/lessons/goals.js';
 import {
   allSay,
   epochOf,
@@ -17,9 +17,9 @@ import {
   valuesOf,
 } from '../../../www/lessons/reading.js';
 import { count, words } from '../../../www/words/words.js';
-import { app, caption, frame } from '../app/app.js';
+import { app, frame } from '../app/app.js';
 import { isSelected } from '../lessons/selected.js';
-import { actionsIn, beginTask, GLIDE_MS, student } from '../lessons/student.js';
+import { actionsIn, beginTask, GLIDE_MS, solutionText, student, taskLine } from '../lessons/student.js';
 import { variationsOf } from '../lessons/variations.js';
 import { EXHAUSTIVE } from '../sampling.js';
 
@@ -61,11 +61,12 @@ async function lastResult() {
   return [...document.querySelectorAll('.story > ol > li')].at(-1).textContent;
 }
 
-/** Returns whether the page marks the task as done, which must open its answer too. */
+/** Returns whether the page marks the task as done, which must open its answer or highlight the button for it. */
 async function isDone() {
   await frame(GLIDE_MS);
-  const hasMark = document.querySelector('.lesson-task')?.textContent.startsWith('✓') || caption().startsWith('✓');
-  assert.equal(document.querySelector('.lesson-solution b')?.textContent === words.lesson.reached, hasMark);
+  const hasMark = taskLine().startsWith('✓');
+  const isHighlighted = document.querySelector('.lesson .primary')?.textContent === words.lesson.showAnswer;
+  assert.equal(Number(Boolean(solutionText())) + Number(isHighlighted), Number(hasMark));
   return hasMark;
 }
 
@@ -161,16 +162,16 @@ const TASKS = {
     },
   },
   swim: {
-    says: /^Node 1 told it .* own timer ran out 4 s later/,
+    says: /^Typically 5 to 7 s\. .* 4 s timer/,
     async does() {
-      const beliefs = (await logSince(0)).filter(({ node, peer, belief }) => node === 5 && peer === 3 && belief);
-      const [suspicion, verdict] = beliefs;
-      assert.deepEqual(
-        beliefs.map(({ text }) => text),
-        ['Node 5 suspects node 3 (reported by node 1)', 'Node 5 declares node 3 dead (local decision)'],
-      );
+      const { at } = await press('strike', 5);
+      const end = await waitFor('node 5 counts as dead');
+      const log = (await logSince(at)).filter(({ peer }) => peer === 5);
+      const [suspicion, verdict] = ['suspect', 'dead'].map((one) => log.find(({ belief }) => belief === one));
       assert.equal(verdict.at_us - suspicion.at_us, 4e6);
+      return [secondsOf(end)];
     },
+    typically: (seconds) => assertBetween(median(seconds), 5, 7),
   },
   refutation: {
     says: /from 2 to 3/,
@@ -180,6 +181,11 @@ const TASKS = {
       await press('resumeNode', [3]);
       const incarnations = [paused, await waitFor('15 s')].map(({ tables }) => numberOf(tables[2], 'incarnation'));
       assert.deepEqual(incarnations, [2, 3]);
+    },
+    async misses() {
+      await press('pauseNode', [3]);
+      await pressNow('resumeNode', [3]);
+      assert.equal(numberOf((await waitFor('15 s')).tables[2], 'incarnation'), 2);
     },
   },
   'join-and-leave': {
@@ -297,7 +303,7 @@ const TASKS = {
     says: /^Node 5\./,
     async does() {
       await press('strike', 3);
-      await press('put', [1], 'salad');
+      await press('put');
       const [hint, ...others] = carts(await waitFor('3 s'), 3);
       assert.deepEqual([hint.node, others], [5, []]);
     },
@@ -344,6 +350,12 @@ const TASKS = {
       const killed = await waitFor('1 ms');
       assert.deepEqual((await waitFor('60 s')).frame.group, killed.frame.group);
     },
+    async misses() {
+      await repeat(3, async () => {
+        await press('kill');
+        await waitFor('20 s');
+      });
+    },
   },
   'a-third-dies': {
     says: /^They become replicas/,
@@ -383,15 +395,11 @@ const SLIDER_TASKS = {
   },
   'who-is-alive': (at, [timeout]) =>
     `timeout of ${Number.parseInt(timeout, 10)} s, and the crash is then detected after ${tenths(at.get(timeout).delay / 1e6)} s`,
-  // These two sliders start at their highest value.
-  'ask-any-node': (_, hits) => `at ${Number.parseInt(hits.at(-1), 10)} ms between rounds`,
-  'last-writer-wins': (_, hits) => `${Number.parseInt(hits.at(-1), 10)} s on this slider`,
+  'ask-any-node': (_, [interval]) => `at ${Number.parseInt(interval, 10)} ms between rounds`,
+  'last-writer-wins': (_, [lead]) => `${Number.parseInt(lead, 10)} s on this slider`,
   storm: (_, [rate]) => `${rate} per second in this run`,
   tombstones: (_, [time]) => `${Number.parseInt(time, 10)} s on this slider`,
-  consul(at) {
-    assert.equal(at.get('2').falseDeaths, 1);
-    return 'is wrongly declared dead';
-  },
+  consul: (_, [timeout]) => `${timeout} s on this slider`,
   cassandra(at, [threshold]) {
     const [slow, usual] = [threshold, '8'].map((value) => Math.round(at.get(value).detection));
     return `threshold of ${threshold}, and detection then takes ${slow} s instead of ${usual} s`;
@@ -420,10 +428,10 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
       const at = new Map(variations.map(({ index, typical }) => [lesson.slider.values[index], typical]));
       const { slider } = lesson;
       const typicalAt = async (index) => variations[index].typical;
-      const verdicts = await Promise.all(variations.map(({ index }) => reachesGoal(slider, index, typicalAt)));
-      const hits = slider.values.filter((_, index) => verdicts[index]);
+      const verdicts = await Promise.all(variations.map(({ index }) => verdictAt(slider, index, typicalAt)));
+      const hits = slider.values.filter((_, index) => verdicts[index] === 'correct');
       assert.ok(!hits.includes(slider.initial), 'the goal is missed at the start, or it is no task');
-      if (slider.goal?.only) assert.equal(hits.length, 1);
+      assert.equal(hits.length, 1, 'the answer names one value, so only that one may be correct');
       const claim = SLIDER_TASKS[lesson.id](at, hits);
       assert.ok(answer.includes(claim), `“${answer}” does not say “${claim}”`);
       return;
@@ -442,7 +450,7 @@ for (const lesson of COURSE.filter(({ id, nextIn }) => nextIn !== 'program' && i
       assert.equal(document.querySelector('#title b').textContent === 'Rumor mongering', stops);
       assert.equal(await isDone(), false);
       samples.push(...((await does(trial)) ?? []));
-      assert.equal(await isDone(), lesson.nextGoal !== undefined);
+      assert.ok(await isDone(), 'the task has no way to end');
       const unused = buttons.filter((name) => !student.pressed.has(name));
       assert.deepEqual([play, ...unused], ['play']);
     }

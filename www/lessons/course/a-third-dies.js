@@ -28,6 +28,7 @@ export default {
   id: 'a-third-dies',
   minutes: 4,
   nextControls: { actions: ['restart'] },
+  nextActions: ['restart'],
   terms: ['failureDomain'],
   nextShow: [{ ...PICTURE, zones: APART }],
   words: {

@@ -60,7 +60,7 @@ export default {
       label: 'Time between rounds',
       result: 'One second after the move, {stale} of 8 nodes are typically stale. Rounds per second: {rate}.',
     },
-    next: 'Drag the slider to shorten the rounds. When is no node stale after one second?',
+    next: 'Drag the slider to rounds so short that no node is stale after one second.',
     nextAnswer:
       'Typically at 250 ms between rounds. Four rounds then fit in one second, which is usually enough for eight ' +
       'nodes, but there are four times as many exchanges.',

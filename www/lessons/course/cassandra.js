@@ -92,7 +92,7 @@ export default {
       label: 'Threshold for φ',
       result: 'False positives here: {mistakes}. With steady heartbeats, detecting a crash takes {detection}.',
     },
-    next: 'Drag the slider until the false positives stop. How long does detection take then?',
+    next: 'Drag the slider to the lowest threshold that gives no false positives.',
     nextAnswer:
       'They stop at a threshold of 14, and detection then takes 32 s instead of 18 s. The threshold has to tolerate ' +
       'the longest pause, so a crash must last longer than that.',
@@ -124,7 +124,7 @@ export default {
     initial: String(THRESHOLD),
     casts: ['steady'],
     measure: (take, { steady }) => ({ mistakes: mistakes(take), detection: lasted(steady.baseline) / SECOND_US }),
-    goal: { holds: (typical) => typical.mistakes === 0 },
+    goal: { holds: (typical) => typical.mistakes === 0, only: 'lowest' },
     claim: { mistakes: 'falls', detection: 'rises' },
     facts: (_, typical) => ({ mistakes: count(typical.mistakes), detection: seconds(typical.detection, 0) }),
   },

@@ -127,10 +127,10 @@ const lesson = {
       label: 'Shortest timeout (s)',
       result: 'With {value} s, answers are stale for {delay}. A node that only pauses for 6 s {fate}.',
     },
-    next: 'Drag the slider to 2 s. The answers recover sooner, but what happens to a node that pauses?',
+    next: 'Drag the slider to the shortest timeout that a node survives if it only pauses.',
     nextAnswer:
-      'A node that pauses for 6 s is wrongly declared dead. The timeout runs out before it can resume and refute ' +
-      'the suspicion.',
+      '3 s on this slider. A shorter timeout corrects the answers sooner, but runs out before the paused node can ' +
+      'resume and refute the suspicion.',
   },
   scenario:
     'gossip 8; protocol consul; nodes 8; seed 14048; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
@@ -208,6 +208,7 @@ const lesson = {
     initial: '4',
     casts: ['paused'],
     measure: (take, { paused }) => ({ delay: delayOf(take), falseDeaths: paused.end.frame.falsely_accused }),
+    goal: { holds: ({ falseDeaths }) => falseDeaths === 0, only: 'lowest' },
     claim: { delay: 'rises', falseDeaths: 'falls' },
     facts: (_, { delay, falseDeaths }) => ({
       delay: `${decimal(delay, 1)} s`,

@@ -28,7 +28,8 @@ const CARTS = REPLICAS.map((node) => ({
 }));
 /** @type {Omit<import('../../stage/staging.js').CardSpec, 'node'>} */
 const HINT = { rows: [{ row: 'hint', label: '' }], optional: true, side: ['right', 'below'] };
-const ROLES = { [CLIENT]: 'client', ...Object.fromEntries(REPLICAS.map((node) => [node, 'replica'])) };
+const REPLICA_ROLES = Object.fromEntries(REPLICAS.map((node) => [node, 'replica']));
+const ROLES = { [CLIENT]: 'client', ...REPLICA_ROLES };
 /** @type {import('../types.js').StageView} */
 const HINTS = {
   tags: { ...ROLES, [FALLBACK]: 'fallback', [SECOND_FALLBACK]: 'fallback' },
@@ -51,7 +52,7 @@ const TASK_RING = {
 const TASK = {
   isPlain: true,
   badges: false,
-  tags: ROLES,
+  tags: REPLICA_ROLES,
   messages: { order: { label: 'add' }, answer: { label: 'done' } },
   traffic: { kinds: ['order', 'write', 'answer'] },
   ring: TASK_RING,
@@ -99,7 +100,8 @@ function ringOrder({ frame: { range_node: nodes, range_last: tokens } }) {
 export default {
   id: 'dynamo',
   minutes: 4,
-  nextControls: { actions: [], hasCount: false },
+  nextControls: { actions: ['put'], hasCount: false },
+  nextActions: ['kill 3', 'write'],
   terms: ['consistentHashing', 'quorum', 'hintedHandoff'],
   nextView: TASK,
   words: {
@@ -155,7 +157,7 @@ export default {
       'like nodes 6 and 8, but only the preference list is drawn there, in order but not to scale. Real nodes have ' +
       'many tokens each. Gossip spreads only ring membership, which a crash does not change. DynamoDB is a different ' +
       'system: it elects leaders and does not gossip.',
-    next: '{click} node 3 to kill it. {openCard} node 1 and choose “Add to cart”. Who keeps the hint?',
+    next: '{click} node 3 to kill it, then press “Add to cart”. Who keeps the hint?',
     nextAnswer:
       'Node 5. It is the first node after the three replicas in the preference list, so it is the fallback for node ' +
       '3.',

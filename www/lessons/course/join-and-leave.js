@@ -50,6 +50,7 @@ export default {
   id: 'join-and-leave',
   minutes: 3,
   nextControls: { actions: ['restart'] },
+  nextActions: ['restart 5'],
   words: {
     name: 'Membership: join, leave, crash',
     goal: 'Compare how a cluster learns of a join, a planned departure, and a crash.',

@@ -53,7 +53,7 @@ export default {
       label: 'Clock 1 is ahead by',
       result: 'B was written 2 s after A. With clock 1 ahead by {value}, both nodes keep {kept}.',
     },
-    next: 'Drag the slider down until B survives. How far ahead is clock 1 then?',
+    next: 'Drag the slider to the furthest that clock 1 can be ahead while B survives.',
     nextAnswer:
       '1 s on this slider. B was written 2 s after A, so it keeps the higher timestamp as long as clock 1 is less ' +
       'than 2 s ahead.',
@@ -75,7 +75,7 @@ export default {
     initial: '10s',
     vary: ahead,
     measure: ({ skew }) => ({ earlierWins: Number(valuesOf(skew)[0] === 'A') }),
-    goal: { holds: ({ earlierWins }) => !earlierWins },
+    goal: { holds: ({ earlierWins }) => !earlierWins, only: 'highest' },
     claim: { earlierWins: 'rises' },
     facts: ({ skew }) => ({ kept: valuesOf(skew)[0] }),
   },

@@ -28,6 +28,8 @@ export default {
   id: 'merkle',
   minutes: 4,
   nextControls: { actions: ['partition', 'inject'] },
+  nextActions: ['partition', 'inject 1', 'inject 1'],
+  nextResult: { ending: 'stuck' },
   terms: ['merkleTree'],
   nextShow: [{ ...TREES, sinceLast: 'partition' }],
   words: {

@@ -56,6 +56,7 @@ export default {
   id: 'one-master',
   minutes: 4,
   nextControls: { actions: ['restart'] },
+  nextActions: ['restart 1'],
   terms: ['singlePointOfFailure'],
   nextFrom: 'dead',
   words: {

@@ -39,6 +39,8 @@ export default {
   id: 'one-way',
   minutes: 3,
   nextControls: { actions: ['partition'] },
+  nextActions: ['heal'],
+  nextResult: { ending: 'stuck' },
   terms: ['falsePositive', 'incarnation'],
   nextFrom: 'end',
   nextView: { badges: false },

@@ -29,6 +29,8 @@ export default {
   id: 'poisoned',
   minutes: 4,
   nextControls: { actions: ['kill', 'restart'], hasCount: false },
+  nextActions: ['kill', 'kill', 'kill', 'restart', 'restart', 'restart'],
+  nextResult: { ending: 'stuck' },
   terms: ['checksum'],
   nextFrom: 'change',
   // A count would take the corrupt version for the latest write, because it is higher.

@@ -19,6 +19,9 @@ export default {
   id: 'refutation',
   minutes: 3,
   nextControls: { actions: [], hasCount: false },
+  nextActions: ['pause 3', 'resume 3'],
+  // A pause that nobody suspected has the outcome `unnoticed`.
+  nextResult: { ending: 'answered', outcome: null },
   nextView: { cards: CARDS },
   words: {
     name: 'SWIM: refuting a suspicion',

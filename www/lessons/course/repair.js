@@ -21,6 +21,7 @@ export default {
   id: 'repair',
   minutes: 3,
   nextControls: { actions: ['partition', 'inject'] },
+  nextActions: ['partition', 'inject 1', 'inject 1', 'heal'],
   terms: ['digest', 'antiEntropy'],
   nextShow: [{ ...CARDS, sinceLast: 'action' }],
   words: {

@@ -37,6 +37,7 @@ const lesson = {
   id: 'replica-takes-over',
   minutes: 4,
   nextControls: { actions: ['restart'], hasCount: false },
+  nextActions: ['restart 1'],
   nextView: { places: { 5: [94, 14], 6: [94, 82] }, upright: { 5: [56, 6], 6: [50, 92] }, isPlain: true },
   words: {
     name: 'Redis: failover',

@@ -15,6 +15,7 @@ export default {
   id: 'riak',
   minutes: 3,
   nextControls: { actions: ['restart'] },
+  nextActions: ['restart 3'],
   terms: ['eagerLazyPush'],
   // The replicas of stored data play no part in a broadcast.
   nextView: { tags: { 4: '', 5: '', 6: '' } },

@@ -70,6 +70,7 @@ export default {
   id: 'same-failure',
   minutes: 4,
   nextControls: { actions: [] },
+  nextActions: ['pause 1'],
   terms: ['failureDetector', 'falsePositive'],
   nextFrom: 'patient',
   nextView: { tags: NO_TAGS },

@@ -48,7 +48,8 @@ const load = (/** @type {Take} */ { calm: { frame } }) => (frame.sent * SECOND_U
 export default {
   id: 'swim',
   minutes: 4,
-  nextControls: { actions: [], hasCount: false },
+  nextControls: { actions: [] },
+  nextActions: ['kill 5'],
   words: {
     name: 'SWIM failure detection',
     goal: 'Trace the steps by which SWIM turns a missing reply into a verdict.',
@@ -90,10 +91,10 @@ export default {
       'messages are memberlist’s addition. By default, memberlist also asks three helpers, tries TCP, and adds ' +
       'Lifeguard, whose timeout shrinks as other nodes confirm the suspicion. The diagram shows only the events ' +
       'behind node 1’s verdict; the other nodes probe too. The seed was chosen so that node 1 is first.',
-    next: '{openCard} node 5 and choose “Why?” to see how it decided that node 3 is dead.',
+    next: '{click} node 5 to kill it. How long until all the others have declared it dead?',
     nextAnswer:
-      'Node 1 told it that node 3 is suspect. No refutation came, so node 5’s own timer ran out 4 s later, and it ' +
-      'declared node 3 dead.',
+      'Typically 5 to 7 s. A ping must fail first, and then a 4 s timer must run out. To see how one node decided, ' +
+      'choose “Why?” on its card.',
   },
   terms: ['indirectProbe'],
   scenario:

@@ -28,6 +28,7 @@ export default {
   id: 'diagram',
   minutes: 3,
   nextControls: { actions: ['kill', 'inject'] },
+  nextActions: ['kill', 'kill', 'kill', 'inject'],
   terms: ['fanout'],
   words: {
     name: 'Ideal and real gossip trees',

@@ -32,6 +32,8 @@ export default {
   id: 'two-masters-die',
   minutes: 4,
   nextControls: { actions: ['kill'] },
+  nextActions: ['kill', 'kill', 'kill'],
+  nextResult: { ending: 'stuck', reason: 'no-majority' },
   nextView: { places: { 8: [32, 26], 9: [68, 84], 10: [32, 84] }, upright: { 8: [72, 32], 9: [87, 92], 10: [13, 92] } },
   words: {
     name: 'Redis: a split vote',

@@ -9,6 +9,7 @@ export default {
   id: 'vector-clocks',
   minutes: 4,
   nextControls: { actions: ['put'] },
+  nextActions: ['write'],
   terms: ['vectorClock'],
   nextShow: [{ ...VERSIONS, clocks: true }],
   words: {

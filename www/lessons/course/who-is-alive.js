@@ -63,7 +63,7 @@ export default {
       label: 'Timeout',
       result: 'False positives: {mistakes}. Time to detect the crash: {delay}.',
     },
-    next: 'Drag the slider until the false positives stop. How soon is the crash detected then?',
+    next: 'Drag the slider to the shortest timeout that gives no false positives.',
     nextAnswer:
       'They stop at a timeout of 5 s, and the crash is then detected after 4.9 s. A timeout that outlasts runs of ' +
       'lost heartbeats delays a true verdict just as much.',
@@ -94,7 +94,7 @@ export default {
     values: ['2s', '3s', '4s', '5s', '6s'],
     initial: '4s',
     measure: (take) => ({ mistakes: falsePositives(take), delay: lasted(take.kill) }),
-    goal: { holds: ({ mistakes }) => mistakes === 0 },
+    goal: { holds: ({ mistakes }) => mistakes === 0, only: 'lowest' },
     claim: { mistakes: 'falls', delay: 'rises' },
     facts: outcome,
   },

@@ -73,6 +73,15 @@ export default {
     /** For a mouse, and for a touch screen. */
     gestures: { click: ['Click', 'Tap'], openCard: ['Right-click', 'Press and hold'] },
     tryNext: (/** @type {string} */ next) => `Your turn: ${next}`,
+    underway: (/** @type {string} */ task) => `In progress: ${task}`,
+    notYet: (/** @type {string} */ task) => `Not yet: ${task}`,
+    tryAgain: 'Try again',
+    missed: 'This run no longer fits the task. Press “Try again”.',
+    sliderMisses: {
+      misses: (/** @type {string} */ value) => `${value} misses the goal. Try another value.`,
+      lowest: (/** @type {string} */ value) => `${value} works, but so does a lower value. Try again.`,
+      highest: (/** @type {string} */ value) => `${value} works, but so does a higher value. Try again.`,
+    },
     done: (/** @type {string} */ task) => `✓ Done: ${task}`,
     reached: '✓ Goal reached.',
     round: (/** @type {number} */ round) => `Round ${count(round)}`,

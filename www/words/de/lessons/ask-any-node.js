@@ -51,7 +51,7 @@ export default {
     label: 'Zeit zwischen Runden',
     result: 'Eine Sekunde nach dem Umzug sind typisch {stale} von 8 Knoten veraltet. Runden pro Sekunde: {rate}.',
   },
-  next: 'Verkürze die Runden mit dem Regler. Wann ist nach einer Sekunde kein Knoten mehr veraltet?',
+  next: 'Verkürze die Runden mit dem Regler, bis nach einer Sekunde kein Knoten mehr veraltet ist.',
   nextAnswer:
     'Meist bei 250 ms pro Runde. Dann passen vier Runden in eine Sekunde, was für acht Knoten in der Regel reicht, aber viermal so viele Abgleiche kostet.',
 };

@@ -47,7 +47,7 @@ export default {
     label: 'Schwelle für φ',
     result: 'Fehlalarme hier: {mistakes}. Ohne Pausen fällt ein Absturz nach {detection} auf.',
   },
-  next: 'Zieh den Regler, bis die Fehlalarme aufhören. Wie lange dauert die Erkennung dann?',
+  next: 'Zieh den Regler auf die niedrigste Schwelle ohne Fehlalarme.',
   nextAnswer:
     'Sie enden bei Schwelle 14; die Erkennung dauert dann 32 s statt 18 s. Die Schwelle muss die längste Pause dulden, also fällt ein Absturz erst danach auf.',
 };

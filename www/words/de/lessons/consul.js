@@ -62,7 +62,8 @@ export default {
     label: 'Kürzester Timeout (s)',
     result: 'Mit {value} s sind Antworten {delay} lang veraltet. Ein Knoten mit 6 s Pause {fate}.',
   },
-  next: 'Zieh den Regler auf 2 s. Die Antworten stimmen früher, aber was wird aus einem pausierten Knoten?',
+  next: 'Zieh den Regler auf den kürzesten Timeout, den ein nur pausierter Knoten übersteht.',
   nextAnswer:
-    'Ein Knoten, der 6 s pausiert, wird fälschlich für tot erklärt. Der Timeout läuft ab, bevor er weiterläuft und dem Verdacht widersprechen kann.',
+    '3 s auf diesem Regler. Ein kürzerer Timeout berichtigt die Antworten früher, läuft aber ab, bevor der ' +
+    'pausierte Knoten dem Verdacht widersprechen kann.',
 };

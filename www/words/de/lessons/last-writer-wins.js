@@ -36,7 +36,7 @@ export default {
     label: 'Uhr 1 geht vor um',
     result: 'B wurde 2 s nach A geschrieben. Geht Uhr 1 um {value} vor, behalten beide {kept}.',
   },
-  next: 'Zieh den Regler zurück, bis B erhalten bleibt. Wie weit geht Uhr 1 dann vor?',
+  next: 'Zieh den Regler auf den größten Vorsprung von Uhr 1, bei dem B erhalten bleibt.',
   nextAnswer:
     'Auf diesem Regler 1 s. B wurde 2 s nach A geschrieben und behält den höheren Zeitstempel, solange Uhr 1 weniger als 2 s vorgeht.',
 };

@@ -47,7 +47,8 @@ export default {
     'Helfer, versucht TCP und nutzt Lifeguard, dessen Timeout mit jeder Bestätigung schrumpft. Das Diagramm zeigt ' +
     'nur die Ereignisse hinter dem Urteil von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass ' +
     'Knoten 1 der erste ist.',
-  next: '{openCard} Knoten 5 und wähle „Warum?“. Wieso hält er Knoten 3 für tot?',
+  next: '{click} Knoten 5, um ihn auszuschalten. Wann halten ihn alle anderen für tot?',
   nextAnswer:
-    'Knoten 1 meldete ihm den Verdacht gegen Knoten 3. Es kam kein Widerspruch, also lief 4 s später sein eigener Timer ab, und er erklärte Knoten 3 für tot.',
+    'Meist nach 5 bis 7 s. Erst muss ein Ping scheitern, dann ein Timer von 4 s ablaufen. Wie ein Knoten entschied, ' +
+    'zeigt „Warum?“ auf seiner Karte.',
 };

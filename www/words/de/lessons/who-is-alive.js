@@ -45,7 +45,7 @@ export default {
     label: 'Timeout',
     result: 'Fehlalarme: {mistakes}. Absturz erkannt nach {delay}.',
   },
-  next: 'Zieh den Regler, bis die Fehlalarme aufhören. Wann wird der Absturz dann erkannt?',
+  next: 'Zieh den Regler auf den kürzesten Timeout ohne Fehlalarme.',
   nextAnswer:
     'Sie enden bei 5 s Timeout; der Absturz wird dann nach 4,9 s erkannt. Ein Timeout, der Serien verlorener Heartbeats überdauert, verzögert ein richtiges Urteil ebenso.',
 };

@@ -51,7 +51,7 @@ export default {
     label: 'Tiempo entre rondas',
     result: 'Un segundo tras la mudanza, suele haber {stale} de 8 nodos obsoletos. Rondas por segundo: {rate}.',
   },
-  next: 'Acorta las rondas con el deslizador. ¿Cuándo están todos al día tras un segundo?',
+  next: 'Acorta las rondas con el deslizador hasta que todos estén al día tras un segundo.',
   nextAnswer:
     'Normalmente, con 250 ms entre rondas. Así caben cuatro en un segundo, que suelen bastar para ocho nodos, pero hay el cuádruple de intercambios.',
 };

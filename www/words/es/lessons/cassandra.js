@@ -49,7 +49,7 @@ export default {
     label: 'Umbral de φ',
     result: 'Falsos positivos aquí: {mistakes}. Sin pausas, detectar una caída tarda {detection}.',
   },
-  next: 'Mueve el deslizador hasta que no haya falsos positivos. ¿Cuánto tarda la detección?',
+  next: 'Busca con el deslizador el umbral más bajo sin falsos positivos.',
   nextAnswer:
     'Cesan con un umbral de 14, y la detección tarda 32 s en vez de 18 s. El umbral debe tolerar la pausa más larga, así que una caída tiene que durar aún más.',
 };

@@ -62,7 +62,8 @@ export default {
     label: 'Plazo mínimo (s)',
     result: 'Con {value} s hay {delay} de respuestas viejas. Un nodo que se pausa 6 s {fate}.',
   },
-  next: 'Lleva el deslizador a 2 s. Las respuestas se corrigen antes, pero ¿y un nodo que solo se pausa?',
+  next: 'Busca con el deslizador el plazo más corto al que sobrevive un nodo que solo se pausa.',
   nextAnswer:
-    'Un nodo que se pausa 6 s es declarado muerto por error. El plazo vence antes de que pueda reanudarse y refutar la sospecha.',
+    '3 s en este deslizador. Un plazo menor corrige antes las respuestas, pero vence antes de que el nodo pausado ' +
+    'pueda refutar la sospecha.',
 };

@@ -37,7 +37,7 @@ export default {
     label: 'Adelanto del reloj 1',
     result: 'B se escribió 2 s después de A. Con el reloj 1 adelantado {value}, ambos guardan {kept}.',
   },
-  next: 'Baja el deslizador hasta que B sobreviva. ¿Cuánto se adelanta entonces el reloj 1?',
+  next: 'Busca con el deslizador el mayor adelanto del reloj 1 con el que B sobrevive.',
   nextAnswer:
     '1 s en este deslizador. B se escribió 2 s después de A, así que conserva la marca de tiempo mayor mientras el reloj 1 se adelante menos de 2 s.',
 };

@@ -43,7 +43,8 @@ export default {
     'pregunta a tres ayudantes, prueba TCP y añade Lifeguard, cuya espera se acorta con cada confirmación. El ' +
     'diagrama solo muestra los eventos que llevan al veredicto del nodo 1; los demás también sondean. La semilla ' +
     'se eligió para que el nodo 1 sea el primero.',
-  next: '{openCard} el nodo 5 y elige «¿Por qué?». ¿Cómo decidió que el 3 murió?',
+  next: '{click} el nodo 5 para apagarlo. ¿Cuánto tardan los demás en declararlo muerto?',
   nextAnswer:
-    'El nodo 1 le dijo que el 3 era sospechoso. No llegó ninguna refutación, así que su propio temporizador venció 4 s después y declaró muerto al nodo 3.',
+    'Normalmente, de 5 a 7 s. Primero debe fallar un ping, y luego vencer un plazo de 4 s. Para ver cómo decidió un ' +
+    'nodo, elige «¿Por qué?» en su ficha.',
 };

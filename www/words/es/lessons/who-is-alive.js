@@ -45,7 +45,7 @@ export default {
     label: 'Tiempo de espera',
     result: 'Falsos positivos: {mistakes}. Caída detectada en {delay}.',
   },
-  next: 'Mueve el deslizador hasta que no haya falsos positivos. ¿Cuándo se detecta la caída?',
+  next: 'Busca con el deslizador el plazo más corto sin falsos positivos.',
   nextAnswer:
     'Cesan con un plazo de 5 s, y la caída se detecta tras 4,9 s. Un plazo que aguanta rachas de latidos perdidos retrasa otro tanto un veredicto correcto.',
 };
