@@ -46,8 +46,8 @@ export class SelfStudy {
   }
 
   /**
-   * Opens a lesson at the end of a step. At the bookmark, it keeps the prediction that was made before. Finishing
-   * removes the bookmark, so the last step takes the recorded mistake, which a reload must still explain.
+   * Opens a lesson at the end of a step. At the bookmark, it keeps the prediction that was made before. A finished
+   * lesson has no bookmark, so a step after its question takes the recorded mistake, which must still be explained.
    * @param {Track} track
    * @param {number} place
    */
@@ -55,7 +55,8 @@ export class SelfStudy {
     const saved = bookmark();
     await track.go(place);
     const { lesson } = track;
-    const mistake = COURSE.includes(lesson) && place === lesson.steps.length - 1 ? mistakeIn(lesson) : null;
+    const isPastQuestion = place in lesson.steps && lesson.steps.slice(0, place).some(({ asks }) => asks);
+    const mistake = COURSE.includes(lesson) && isPastQuestion ? mistakeIn(lesson) : null;
     const guess = saved?.lesson === lesson && saved.place === place ? saved.guess : mistake;
     if (!guess || !this.isOn) return;
     track.guess = guess;

@@ -82,6 +82,18 @@ test('in Present, a wrong prediction leads on to the next lesson, and is not sto
   expect(await page.evaluate((key) => localStorage.getItem(`${key}.mistakes`), PROGRESS)).toBeNull();
 });
 
+test('a reload keeps a wrong prediction in a lesson that was finished before', async ({ page }) => {
+  await page.goto('index.html');
+  await page.evaluate((key) => localStorage.setItem(key, 'four-nodes'), PROGRESS);
+  const { nextKey } = await predictWrongly(page);
+  await expect(page).toHaveURL(/step=3/);
+  await page.reload();
+  await settled(page, nextKey);
+  await page.keyboard.press('PageDown');
+  await finishStep(page, stepOf('four-nodes', 'answer').key);
+  await expect(page.locator('.answer')).toContainText(words.lesson.incorrect);
+});
+
 for (const id of ['replica-takes-over', 'tombstones']) {
   test(`a reload keeps the task of ${id}, with its answer and the next lesson`, async ({ page }) => {
     const { nextAnswer } = lessonOf(id).words;
