@@ -104,11 +104,13 @@ export class Turn {
     // One node's view and a chosen line of the story need their own captions.
     if (view.eyes || view.question.picked || view.lesson.turnStart === null || !this.task) return '';
     if (run.acts.length === view.lesson.acts) return this.task;
-    if (this.status === 'missed') return words.lesson.missed;
+    const isMissed = this.status === 'missed';
     // The run's captions need a stage that shows its questions.
-    if (!this.#views && !view.isPlain) return '';
+    if (!isMissed && !this.#views && !view.isPlain) return '';
     const latest = ownLines(run.shown, view.lesson.acts).at(-1);
-    return latest ? lineCaption(run, latest) : this.task;
+    if (!latest) return this.task;
+    const told = lineCaption(run, latest);
+    return isMissed ? `${told} ${words.lesson.missed}` : told;
   }
 
   /** Whether the task is done, but its result is in a picture, which the user reads before asking for the answer. */

@@ -33,8 +33,9 @@ test.describe('on a phone', () => {
     await press(page, words.lesson.playOn);
     await expect(page.locator('#sentence')).toHaveText(taskOf('dynamo', TOUCH));
     await page.getByRole('button', { name: /^Node 3,/ }).click();
+    // The bar's button would pick a random node.
     await page.getByRole('button', { name: /^Node 1,/ }).click({ button: 'right' });
-    await press(page, 'Add to cart');
+    await page.locator('button:not(#deck *)').getByText('Add to cart').click();
     const labelsAndDiscs = () =>
       page.locator('#stage').evaluate((stage) => {
         const { x, y } = stage.getBoundingClientRect();
@@ -177,7 +178,7 @@ test('one node’s view has its caption during a task', async ({ page }) => {
   await expect(page.locator('#sentence')).toHaveText(taskOf('swim'));
   await page.keyboard.press('y');
   await expect(page.locator('#sentence')).not.toHaveText(taskOf('swim'));
-  await expect(page.locator('.lesson-task')).toHaveText(taskOf('swim'));
+  await expect(page.locator('.lesson-task span')).toHaveText(taskOf('swim'));
 });
 
 test('a task keeps the view that shows its result, until the lesson is left', async ({ page }) => {

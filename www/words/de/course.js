@@ -75,7 +75,7 @@ export default {
     underway: (/** @type {string} */ task) => `Läuft: ${task}`,
     notYet: (/** @type {string} */ task) => `Noch nicht: ${task}`,
     tryAgain: 'Neuer Versuch',
-    missed: 'Dieser Lauf passt nicht mehr zur Aufgabe. Drück auf „Neuer Versuch“.',
+    missed: 'Das passt nicht zur Aufgabe: Drück „Neuer Versuch“.',
     sliderMisses: {
       misses: (/** @type {string} */ value) => `${value} verfehlt das Ziel. Versuch einen anderen Wert.`,
       lowest: (/** @type {string} */ value) => `${value} genügt, aber ein kleinerer Wert auch. Versuch es noch einmal.`,

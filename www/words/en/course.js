@@ -76,7 +76,7 @@ export default {
     underway: (/** @type {string} */ task) => `In progress: ${task}`,
     notYet: (/** @type {string} */ task) => `Not yet: ${task}`,
     tryAgain: 'Try again',
-    missed: 'This run no longer fits the task. Press “Try again”.',
+    missed: 'That does not fit the task, so press “Try again”.',
     sliderMisses: {
       misses: (/** @type {string} */ value) => `${value} misses the goal. Try another value.`,
       lowest: (/** @type {string} */ value) => `${value} works, but so does a lower value. Try again.`,

@@ -75,7 +75,7 @@ export default {
     underway: (/** @type {string} */ task) => `En curso: ${task}`,
     notYet: (/** @type {string} */ task) => `Aún no: ${task}`,
     tryAgain: 'Reintentar',
-    missed: 'Esta ejecución ya no sirve para la tarea. Pulsa «Reintentar».',
+    missed: 'Eso no encaja con la tarea: pulsa «Reintentar».',
     sliderMisses: {
       misses: (/** @type {string} */ value) => `${value} no cumple el objetivo. Prueba otro valor.`,
       lowest: (/** @type {string} */ value) => `${value} sirve, pero un valor menor también. Prueba otra vez.`,
