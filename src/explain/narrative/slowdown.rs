@@ -1,8 +1,9 @@
 //! The narrative steps after a node is slowed down: who accuses it, and whom it accuses.
 
-use super::NarrativeInput;
-use super::incident::Incident;
+use super::incident::{Incident, IncidentKind};
 use super::outline::Draft;
+use super::{NarrativeInput, NarrativeStepId};
+use crate::explain::output::NodeAnswer;
 use crate::protocol::Belief;
 
 impl NarrativeInput<'_> {
@@ -14,7 +15,11 @@ impl NarrativeInput<'_> {
                 let is_own_accusation = one.answer().is_some() && one.is_own_finding() && one.belief == Some(belief);
                 is_own_accusation && self.world.is_slow(accused) == is_slow
             };
-            self.window().find(is_wanted).map(|first| self.accusation(first))
+            let first = self.window().find(is_wanted)?;
+            // Without suspicion, a failed probe is the verdict.
+            let has_expired =
+                matches!(first.what, IncidentKind::Answer { old: NodeAnswer::Doubt, new: NodeAnswer::No });
+            Some(if has_expired { Draft::of(NarrativeStepId::SuspicionExpired, first) } else { self.accusation(first) })
         };
         vec![
             first_accusation(Belief::Suspect, true),

@@ -401,3 +401,20 @@ test('a card takes the number that a command declares, and refuses anything else
   await field.press('Enter');
   expect(await commandsOf(page)).toEqual(['read 1 4294967295', 'read 2 0']);
 });
+
+test('a node’s card fits a low window without scrolling', async ({ page }) => {
+  await page.setViewportSize({ width: 1093, height: 500 });
+  for (const protocol of ['dynamo', 'swim', 'consul']) {
+    await openRun(page, `protocol ${protocol}\nnodes 12\nat 0s inject 1`);
+    await openCard(page, 5);
+    await expect(button(page, say.blockIncoming)).toBeVisible();
+    expect(await card(page).evaluate((one) => one.scrollHeight - one.clientHeight), protocol).toBe(0);
+  }
+});
+
+test('a double click on Skip reaches the result, and presses nothing else', async ({ page }) => {
+  await openRun(page, 'protocol redis\nnodes 6\nat 0s kill 1');
+  await page.locator('#deck [data-action=skip]').dblclick({ delay: 60 });
+  await expectCaption(page, /took over/);
+  await expect(page.locator('#deck [data-action=play]')).toHaveAccessibleName(/Pause/);
+});

@@ -100,9 +100,8 @@ test('siblings show their clocks on the stage', async () => {
   await visit('', 'protocol dynamo; nodes 6; at 1s put 1 item pizza; at 1s put 6 item soup');
   await seek(5);
   await frame(0);
-  const [card] = app.stage.scene.attached.panels;
+  const card = app.stage.scene.attached.panels.find(({ title }) => title === words.marks.concurrent);
   const values = card.rows.map(({ value }) => value).sort();
-  assert.equal(card.title, words.marks.concurrent);
   assert.match(values.join(' | '), /^pizza · \[\d:1\] \| soup · \[\d:1\]$/);
 });
 
@@ -187,7 +186,7 @@ test('within 12 s, a slow node has healthy ones declared dead only without Lifeg
         14,
       );
       const { steps } = engine.narrative(engine.questions().questions[0].id);
-      return steps.filter(({ belief }) => belief === 'dead').map(({ peer }) => peer);
+      return steps.filter(({ id }) => id === 'suspicion-expired').map(({ peer }) => peer);
     };
     assert.deepEqual(declaredDead('lifeguard'), [3]);
     assert.ok(declaredDead('suspicion').some((node) => node !== 3));

@@ -45,7 +45,7 @@ export function drawSlowNodes(context, scene) {
   if (!showsQuestions(view) || nodes.length > MAX_NOTES) return;
   const { slow, waiting } = words.load;
   for (const node of nodes) {
-    const forms = [[{ text: slow }, { text: waiting(frame.inbox[node - 1]) }], [{ text: slow }]];
+    const forms = [[{ text: slow }, { text: waiting(frame.inbox[node - 1]) }]];
     drawNote(context, scene, { key: `slow ${node}`, index: node - 1, forms, isBubble: true, isRequired: true });
   }
 }

@@ -35,6 +35,7 @@ function styled({ card, ...vertex }, isReplaced) {
 const cardOf = ({ card }) => ({
   title: '',
   omitted: card?.omitted ?? 0,
+  omitted_alive: card?.omitted_alive ?? 0,
   rows: card?.rows.map((row) => ({ ...row, label: '' })) ?? [],
 });
 

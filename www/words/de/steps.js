@@ -282,5 +282,7 @@ export const steps = {
   isSilent: (node) => `${node} schweigt`,
   lastHeartbeat: (counter) => (counter > 0 ? `letzter Heartbeat: #${counter}` : 'noch kein Heartbeat'),
   silentFor: (time) => `${time} ohne Heartbeat`,
+  blame: (s) =>
+    s.belief === 'dead' ? `Knoten ${s.node} erklärte ${s.peer} für tot` : `Knoten ${s.node} verdächtigte ${s.peer}`,
   kept: 'Gespeichertes ist noch da.',
 };

@@ -288,5 +288,7 @@ export const steps = {
   isSilent: (/** @type {number} */ node) => `${node} is silent`,
   lastHeartbeat: (/** @type {number} */ counter) => (counter > 0 ? `last heartbeat: #${counter}` : 'no heartbeat yet'),
   silentFor: (/** @type {string} */ time) => `no heartbeat for ${time}`,
+  blame: (/** @type {NarrativeStep} */ s) =>
+    s.belief === 'dead' ? `Node ${s.node} declared node ${s.peer} dead` : `Node ${s.node} suspected node ${s.peer}`,
   kept: 'Stored data survives a restart.',
 };

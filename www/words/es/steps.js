@@ -286,5 +286,7 @@ export const steps = {
   isSilent: (node) => `${node} calla`,
   lastHeartbeat: (counter) => (counter > 0 ? `último latido: #${counter}` : 'aún sin latidos'),
   silentFor: (time) => `${time} sin latidos`,
+  blame: (s) =>
+    s.belief === 'dead' ? `El nodo ${s.node} declaró muerto al ${s.peer}` : `El nodo ${s.node} sospechó del ${s.peer}`,
   kept: 'Lo guardado se conserva.',
 };
