@@ -68,6 +68,9 @@ pub fn submissions(paths: &[PathBuf], is_gradescope: bool) -> Result<Vec<Found>,
         let mut found = search(path).map_err(unreadable)?;
         let programs: Vec<_> = found.iter().filter(|found| found.is_program()).collect();
         if matches!(programs[..], [only] if only.path.parent() == Some(path)) {
+            if found.len() > 1 {
+                note(format!("{name} has one program, so it is one submission. For a row per entry, name {name}/*."));
+            }
             found = only_programs(found);
         }
         if found.is_empty() {

@@ -109,6 +109,16 @@ test('a name is neither doubled nor cut', () => {
   }
 });
 
+test('an ID does not replace a name, and a lone Nombre is one', () => {
+  assert.deepEqual(namesOf('Name,Student,Link\nAna Ruiz,2027 001 B,LINK\nBo,s123,LINK'), ['Ana Ruiz', 'Bo']);
+  assert.deepEqual(namesOf('Nombre,Correo,Enlace\nAna Ruiz,a@b.c,LINK'), ['Ana Ruiz']);
+  assert.deepEqual(namesOf('First name,Middle name,Last name,Link\nAna Maria,Ana Maria,Ruiz,LINK'), ['Ana Maria Ruiz']);
+});
+
+test('an address with endless redirects stops no class', () => {
+  assert.equal(namesOf(`Ana https://a/${'?a='.repeat(20000)}\nBo LINK`).at(-1), 'Bo');
+});
+
 test('every cell of an export is kept as it is', () => {
   const moodle = exportOf('moodle-es.csv');
   const { headings, rows } = readRoster(moodle).exported;

@@ -139,14 +139,15 @@ function takeLinks(text) {
 /**
  * Returns the fragment of the link in a redirect's query, such as Outlook's Safe Links, or '' if there is none.
  * @param {string} url
+ * @param {number} [wrappers] How many redirects may still be unwrapped.
  * @returns {string}
  */
-function redirectedHash(url) {
+function redirectedHash(url, wrappers = 5) {
   const start = url.indexOf('?');
-  if (start < 0) return '';
+  if (start < 0 || wrappers === 0) return '';
   for (const target of new URLSearchParams(url.slice(start)).values()) {
     // A forwarded mail is wrapped again.
-    const hash = FRAGMENT.exec(target)?.[1].split('&')[0] ?? redirectedHash(target);
+    const hash = FRAGMENT.exec(target)?.[1].split('&')[0] ?? redirectedHash(target, wrappers - 1);
     if (hash) return hash;
   }
   return '';
@@ -238,8 +239,11 @@ function readColumns(row, { separator, headings }, hashes) {
   return { line: row.line, name, id, hashes: withoutRepeats(own, linkText) };
 }
 
-/** @param {string} name */
-const wordsOf = (name) => name.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+/**
+ * Returns a name's words. One with a digit is an ID, and no part of a name.
+ * @param {string} name
+ */
+const wordsOf = (name) => (name.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).filter((word) => !/\p{N}/u.test(word));
 
 /**
  * Returns the name in a row's name columns, or '' if they may hold only part of it.
@@ -257,12 +261,15 @@ function nameUnder(headings, texts) {
   if (has(GIVEN_HEADING) && has(FAMILY_HEADING)) {
     // Some students type their whole name into both fields.
     const isRepeated = parts[0] === parts[1] && parts[0]?.includes(' ');
-    names.push(isRepeated ? parts[0] : parts.join(' '));
+    names.push(parts.slice(isRepeated ? 1 : 0).join(' '));
   } else if (names.length > 0) {
     // Beside a lone “Vorname” or “Surname”, “Name” is the rest of the name, unless it includes that part.
     const known = names.flatMap(wordsOf);
     const isIncluded = parts.flatMap(wordsOf).every((word) => known.includes(word));
     if (!isIncluded) return under(NAME_HEADING, GIVEN_HEADING, FAMILY_HEADING).join(' ');
+  } else {
+    // Without “Apellidos” beside it, “Nombre” is the whole name.
+    return under(/^nombre$/i).join(' ');
   }
   return names.reduce((best, name) => (wordsOf(name).length >= wordsOf(best).length ? name : best), '');
 }
