@@ -88,7 +88,8 @@ function dictatedStatus({ nextActions = [], nextResult = { ending: 'answered' } 
  */
 function isAsDictated({ action, nodes }, dictated) {
   const [name, node] = dictated.split(' ');
-  return action === name && (!node || nodes.ranges.some(([from, to]) => from <= Number(node) && Number(node) <= to));
+  // Consecutive kills share a line, so another victim must not go unnoticed.
+  return action === name && (!node || (nodes.count === 1 && nodes.ranges[0][0] === Number(node)));
 }
 
 /**

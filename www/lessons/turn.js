@@ -252,7 +252,7 @@ export class Turn {
     const wasDone = this.status === 'done';
     if (!track) this.status = 'new';
     else if (this.isAtSlider) this.status = this.#sliderStatus(track);
-    else if (this.hasOtherRun) this.status = 'unmet';
+    else if (this.hasOtherRun) this.status = wasDone ? 'done' : 'unmet';
     else this.status = statusOf(track.lesson, ownLines(run.shown, view.lesson.acts), run.shown.now);
     if (this.status === 'done' && !wasDone && !this.awaitsReading) this.showsAnswer = true;
   }

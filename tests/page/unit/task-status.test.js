@@ -137,3 +137,12 @@ test('the nodes of push-pull stand still from the question to its answer', async
   }
   assert.deepEqual(xs.slice(1), [xs[0], xs[0]]);
 });
+
+test('the dictated kill does not make up for a wrong one just before it', async () => {
+  await beginPaused('swim');
+  await pressNow('strike', 4);
+  await waitFor('1 s');
+  await pressNow('strike', 5);
+  await waitFor('30 s');
+  assert.match(taskLine(), /^Not yet/);
+});

@@ -6,7 +6,7 @@ import { browserStorage, tabStorage } from '../../ui/storage.js';
 import { contentId } from '../../views/slides/image-store.js';
 import { myLessons, myPlans } from '../custom/store.js';
 import { studentsCopy } from '../custom/students-copy.js';
-import { hasMarkdown, readPlan, unpackPlan } from './plan.js';
+import { hasMarkdown, readPlan, sharedPlan, unpackPlan } from './plan.js';
 
 /** @import { OwnLesson, Plan, PlanItem } from './plan.js' */
 
@@ -62,6 +62,16 @@ export function keepOriginal(hash, plan) {
   const latest = new Map(stored.map((lesson) => [copyIdOf(lesson), lesson.id]));
   const all = [...latest, ...sources().filter(([copy]) => !latest.has(copy))];
   browserStorage.set(SOURCES_KEY, JSON.stringify(all.slice(0, MAX_SOURCES)));
+}
+
+/**
+ * Describes a plan for the Share dialog, and remembers where its link came from, since it may never have been played.
+ * @param {Plan} plan
+ */
+export async function sharedWithOriginal(plan) {
+  const shared = await sharedPlan(plan);
+  if (plan.lessons.some(hasMarkdown)) keepOriginal(shared.hash, plan);
+  return shared;
 }
 
 /** Returns the lessons that “Save my copy” has put into this page. */

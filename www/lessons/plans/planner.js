@@ -11,7 +11,8 @@ import { way } from '../strip.js';
 import { wordsOf } from '../takes.js';
 import { openHandout } from './handout.js';
 import { prepareHandouts } from './handout-data.js';
-import { hasMarkdown, nameOf, presets, sharedPlan } from './plan.js';
+import { sharedWithOriginal } from './originals.js';
+import { hasMarkdown, nameOf, presets } from './plan.js';
 import { slideBoxes } from './slide-boxes.js';
 
 /** @import { Plan, PlanItem } from './plan.js' */
@@ -215,7 +216,7 @@ export class Planner {
 
   /** @param {Plan} plan */
   async #share(plan) {
-    await this.#app.press('share', await sharedPlan(plan));
+    await this.#app.press('share', await sharedWithOriginal(plan));
   }
 
   /** @param {Plan} plan */
