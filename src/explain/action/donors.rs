@@ -30,7 +30,9 @@ impl FormerOwners {
         let members = world.nodes().filter(is_member);
         let mut ranges = Vec::from_iter(members.flat_map(|node| served(world, node).map(move |range| (range, node))));
         ranges.sort_by_key(|(range, _)| *range.end());
-        Self(ranges.into())
+        // While an earlier change spreads, two members can claim one range, and neither can be named as its donor.
+        let is_disputed = ranges.windows(2).any(|pair| pair[1].0.start() <= pair[0].0.end());
+        if is_disputed { Self::default() } else { Self(ranges.into()) }
     }
 
     /// Returns how much of the ring each member has given to `newcomer`. Empty until the join is complete.

@@ -122,7 +122,7 @@ impl NarrativeInput<'_> {
             Dead if self.question.subjects.len() > 1 => self.detection_of_each(),
             Dead | Left | Split => self.detection(),
             Back => self.question.newcomer.map_or_else(|| self.reunion(), |newcomer| self.join(newcomer)),
-            Members if self.question.action == QuestionAction::Slow => self.blame(),
+            Members if self.has_slow_node() => self.blame(),
             Members => self.link_failure().into_iter().chain(self.own_reunion()).collect(),
             Service => self.failover(),
             Leader => self.election(),

@@ -3,10 +3,15 @@
 use super::incident::{Incident, IncidentKind};
 use super::outline::Draft;
 use super::{NarrativeInput, NarrativeStepId};
-use crate::explain::output::NodeAnswer;
+use crate::explain::output::{NodeAnswer, QuestionAction, Waiting};
 use crate::protocol::Belief;
 
 impl NarrativeInput<'_> {
+    /// Returns whether the action was a slowdown, or ended one while another node stays slow.
+    pub(super) fn has_slow_node(&self) -> bool {
+        self.question.waiting == Some(Waiting::FalseAlarm) && self.question.action != QuestionAction::Cut
+    }
+
     /// Returns the first suspicion and the first verdict against a slow node, and the same against a healthy one.
     pub(super) fn blame(&self) -> Vec<Option<Draft<'_>>> {
         let first_accusation = |belief: Belief, is_slow: bool| {

@@ -156,7 +156,8 @@ pub struct ActionQuestion {
     pub link: Option<QuestionLink>,
     /// The node that was added.
     pub newcomer: Option<Newcomer>,
-    /// The members that gave up ranges to `newcomer`, once it has joined. Empty beyond 60 nodes.
+    /// The members that gave up ranges to `newcomer`, once it has joined, except those that were down. Empty beyond 60
+    /// nodes, and if the members disagreed on the ring when the join began.
     pub donors: Vec<Donor>,
     /// If the same value was written at several nodes at once, the spread of that value from any of the writers. The
     /// outer question then tracks only the winning write. The nested `id` is not a command's index.

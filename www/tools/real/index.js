@@ -23,7 +23,8 @@ import { Watching } from './watching.js';
 const SIMULATED = Object.freeze({ protocol: 'swim', nodes: 30, seed: 1, topology: 'mesh', knobs: {}, commands: [] });
 
 /** Actions that neither processes nor phones can carry out. */
-const SIMULATED_ONLY = ['pauseNode', 'resumeNode', 'leave', 'join', 'addNode', 'cutLink', 'restoreLink', 'drop'];
+const SIMULATED_ONLY = ['pauseNode', 'resumeNode', 'leave', 'join', 'addNode', 'cutLink', 'restoreLink', 'drop',
+  'wipe', 'blockIncoming', 'slowDown', 'speedUp'];
 /** @type {import('../../actions/gate.js').Action} */
 const REFUSED = { isRefused: true, can: () => true, act: (app) => app.say(words.card.real) };
 

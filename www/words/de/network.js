@@ -46,7 +46,7 @@ export const newcomer = {
   blockedBy: (node) => `Der Ring ändert sich erst, wenn Knoten ${node} zurück ist.`,
   serves: (share) => `Er bedient jetzt ${percent(share)} des Rings.`,
   share: (share) => [`${percent(share)} des`, 'Rings'],
-  gave: (share) => ['gab', `${decimal(100 * share, 1)}\u00a0%`],
+  gave: (share) => ['gab', `${share < 0.001 ? '<' : ''}${decimal(Math.max(0.1, 100 * share), 1)}\u00a0%`],
   notAdded: 'Kein Knoten kam dazu: Es fehlte ein aktiver Kontakt.',
 };
 

@@ -50,7 +50,10 @@ export const newcomer = {
   serves: (/** @type {number} */ share) => `It now serves ${percent(share)} of the ring.`,
   /** The two lines of text in the new node's circle. */
   share: (/** @type {number} */ share) => [`${percent(share)} of`, 'the ring'],
-  gave: (/** @type {number} */ share) => ['gave', `${decimal(100 * share, 1)}%`],
+  gave: (/** @type {number} */ share) => [
+    'gave',
+    `${share < 0.001 ? '<' : ''}${decimal(Math.max(0.1, 100 * share), 1)}%`,
+  ],
   notAdded: 'No node was added: it had no live contact.',
 };
 

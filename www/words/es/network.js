@@ -47,7 +47,7 @@ export const newcomer = {
   serves: (share) =>
     `Ya atiende ${share < 0.01 ? 'menos del 1' : `el ${count(Math.round(100 * share))}`}\u00a0% del anillo.`,
   share: (share) => [`${percent(share)} del`, 'anillo'],
-  gave: (share) => ['cedió', `${decimal(100 * share, 1)}\u00a0%`],
+  gave: (share) => ['cedió', `${share < 0.001 ? '<' : ''}${decimal(Math.max(0.1, 100 * share), 1)}\u00a0%`],
   notAdded: 'No se añadió el nodo: no tenía un contacto activo.',
 };
 
