@@ -92,8 +92,8 @@ export class Turn {
   /** The task that the user is working on, after a word on where it stands, or ''. */
   get task() {
     if (!this.#track || !this.isOn) return '';
-    const { tryNext, underway, notYet, done } = words.lesson;
-    const say = { new: tryNext, underway, unmet: notYet, missed: notYet, done }[this.status];
+    const { tryNext, underway, keepGoing, notYet, done } = words.lesson;
+    const say = { new: tryNext, underway, unmet: keepGoing, missed: notYet, done }[this.status];
     const task = taskWords(this.#track);
     return task && say(task);
   }

@@ -102,11 +102,11 @@ test('a task stays done when the student plays on', async () => {
   }
 });
 
-test('a try that falls short of a goal says so', async () => {
+test('a try that falls short of a goal is no miss', async () => {
   await beginPaused('merge');
   await pressNow('partition');
   await waitFor('10 s');
-  assert.match(taskLine(), /^Not yet/);
+  assert.match(taskLine(), /^Keep going/);
 });
 
 test('a slider’s position counts only once it is locked in, and a miss can be tried again', async () => {

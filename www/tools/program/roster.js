@@ -267,7 +267,7 @@ function nameUnder(headings, texts) {
     const known = names.flatMap(wordsOf);
     const isIncluded = parts.flatMap(wordsOf).every((word) => known.includes(word));
     if (!isIncluded) return under(NAME_HEADING, GIVEN_HEADING, FAMILY_HEADING).join(' ');
-  } else {
+  } else if (!has(/apellido/i)) {
     // Without “Apellidos” beside it, “Nombre” is the whole name.
     return under(/^nombre$/i).join(' ');
   }

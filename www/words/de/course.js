@@ -74,6 +74,7 @@ export default {
     tryNext: (/** @type {string} */ next) => `Jetzt du: ${next}`,
     underway: (/** @type {string} */ task) => `Läuft: ${task}`,
     notYet: (/** @type {string} */ task) => `Noch nicht: ${task}`,
+    keepGoing: (/** @type {string} */ task) => `Mach weiter: ${task}`,
     tryAgain: 'Neuer Versuch',
     missed: 'Das passt nicht zur Aufgabe: Drück „Neuer Versuch“.',
     sliderMisses: {

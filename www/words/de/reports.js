@@ -280,8 +280,7 @@ export default {
   'Select at most # nodes, not #.': 'Wähle höchstens # Knoten, nicht #.',
   'Select the nodes whose messages to show.': 'Wähle die Knoten, deren Nachrichten du sehen willst.',
   'This run has no report “#”. Choose one of: #.': 'Dieser Lauf hat keinen Bericht „#“. Zur Wahl stehen: #.',
-  'It was published as a message. No key was stored.':
-    'Es wurde als Nachricht veröffentlicht. Kein Schlüssel wurde gespeichert.',
+  'It was published as a message. No key was stored.': 'Es wurde nur veröffentlicht, nicht als Schlüssel gespeichert.',
   'Only this datacenter’s servers store it. Other nodes must ask.':
     'Nur die Server des Rechenzentrums speichern das. Andere fragen.',
   Sent: 'Gesendet',

@@ -75,6 +75,7 @@ export default {
     tryNext: (/** @type {string} */ next) => `Your turn: ${next}`,
     underway: (/** @type {string} */ task) => `In progress: ${task}`,
     notYet: (/** @type {string} */ task) => `Not yet: ${task}`,
+    keepGoing: (/** @type {string} */ task) => `Keep going: ${task}`,
     tryAgain: 'Try again',
     missed: 'That does not fit the task, so press “Try again”.',
     sliderMisses: {

@@ -74,6 +74,7 @@ export default {
     tryNext: (/** @type {string} */ next) => `Ahora tú: ${next}`,
     underway: (/** @type {string} */ task) => `En curso: ${task}`,
     notYet: (/** @type {string} */ task) => `Aún no: ${task}`,
+    keepGoing: (/** @type {string} */ task) => `Sigue: ${task}`,
     tryAgain: 'Reintentar',
     missed: 'Eso no encaja con la tarea: pulsa «Reintentar».',
     sliderMisses: {
