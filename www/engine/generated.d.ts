@@ -123,7 +123,10 @@ export type ActionQuestion = {
   link: QuestionLink | null,
   /** The node that was added. */
   newcomer: Newcomer | null,
-  /** The members that gave up ranges to `newcomer`, once it has joined. Empty beyond 60 nodes. */
+  /**
+   * The members that gave up ranges to `newcomer`, once it has joined, except those that were down. Empty beyond 60
+   * nodes, and if the members disagreed on the ring when the join began.
+   */
   donors: Array<Donor>,
   /**
    * If the same value was written at several nodes at once, the spread of that value from any of the writers. The
