@@ -45,7 +45,7 @@ pub(crate) enum Comparison {
         is_complete: bool,
         /// The merged values of the sender and the receiver. Set only if a merge rule is in use and the message holds
         /// the sender's whole value.
-        merged: Option<[Card; 2]>,
+        merged: Option<Box<[Card; 2]>>,
     },
 }
 

@@ -53,8 +53,9 @@ impl FormerOwners {
 /// Returns the ranges that a node serves in its own view. One that wraps around is split in two.
 fn served(world: &dyn World, node: NodeId) -> impl Iterator<Item = RangeInclusive<u64>> {
     let ranges = world.ranges(node).into_iter().filter(|(_, serves)| *serves);
-    ranges.flat_map(|(range, _)| match range.first <= range.last {
-        true => vec![range.first..=range.last],
-        false => vec![range.first..=u64::MAX, 0..=range.last],
+    ranges.flat_map(|(range, _)| {
+        let wraps = range.first > range.last;
+        let end = if wraps { u64::MAX } else { range.last };
+        std::iter::once(range.first..=end).chain(wraps.then_some(0..=range.last))
     })
 }

@@ -59,7 +59,7 @@ impl Exchange {
         }
         let mut contents = entries.iter().map(|entry| &entry.payload).chain(table.all(None).map(|row| &row.payload));
         let merges = is_complete && contents.any(|content| content.merged().is_some());
-        let merged = merges.then(|| [cards::updates(entries, self.keys), cards::table(table, self.keys)]);
+        let merged = merges.then(|| Box::new([cards::updates(entries, self.keys), cards::table(table, self.keys)]));
         Comparison::Entries { differences: differences(&theirs, &mine, direction), is_complete, merged }
     }
 
