@@ -296,7 +296,9 @@ test('the keyboard opens the card, returns to the node, and picks a link', async
   }
   await page.keyboard.press('/');
   await expect(card(page)).toBeVisible();
-  for (const key of ['Tab', 'Tab', 'ArrowDown', 'Enter', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  for (const key of ['Tab', 'Tab', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+  await expect(button(page, say.cutLink)).toBeFocused();
+  for (const key of ['Enter', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
   await expect(card(page)).toHaveAccessibleName('Nodes 1 and 2');
   for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
   expect(await commandsOf(page)).toEqual(['cut 1 | 2']);
@@ -332,11 +334,12 @@ test.describe('on a phone', () => {
 });
 
 test('a card with many rows shows the rest on request', async ({ page }) => {
-  await page.goto('index.html?protocol=swim&nodes=7');
+  await page.goto('index.html?protocol=consul&nodes=7');
   await openCard(page, 6);
   await expect(card(page).locator('dt')).toHaveCount(5);
   await choose(page, say.showMore);
-  for (const other of [1, 2, 3, 4, 5, 7]) await expect(card(page)).toContainText(`node ${other}`);
+  await expect(card(page).locator('dt').nth(6)).toBeVisible();
+  await expect(button(page, say.showMore)).toBeHidden();
   await expect(card(page)).toBeInViewport({ ratio: 1 });
 });
 

@@ -79,10 +79,10 @@ test('the workbench’s tabs share one line, and Why? shows its whole story', as
   await expect(status(page)).toContainText(words.status.found(1, 1));
   await page.keyboard.press('s');
   const tabs = page.getByRole('tab');
-  await expect(tabs).toHaveCount(11);
+  await expect(tabs).toHaveCount(10);
   expect(await tabs.evaluateAll((all) => new Set(all.map(({ offsetTop }) => offsetTop)).size)).toBe(1);
   await tabs.first().focus();
-  for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowLeft');
+  for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowLeft');
   await expect(page.getByRole('tabpanel', { name: words.workbench.statistics })).toBeVisible();
   await expectAccessible(page);
 

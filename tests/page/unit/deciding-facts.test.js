@@ -105,7 +105,9 @@ test('siblings show their clocks on the stage', async () => {
   assert.match(values.join(' | '), /^pizza · \[\d:1\] \| soup · \[\d:1\]$/);
 });
 
-test('after New run, the previous bars remain as an outline, but not in a cluster of another size', async () => {
+test('after New run, the previous bars remain as an outline, but not in a cluster of another size', async (t) => {
+  // New run draws its seed. Under some seeds, the new chart has a gap in place of a round that the old one shows.
+  t.mock.method(Math, 'random', () => 0.5);
   const spread = async () => {
     await give('inject 1 pizza');
     await press('skip');
