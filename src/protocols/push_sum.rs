@@ -30,7 +30,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug)]
 pub struct PushSum {
     interval: Duration,
-    /// The largest relative change at which an estimate still counts as unchanged.
+    /// The largest relative change at which an estimate still counts as unchanged. Below 1, it is absolute.
     slack: f64,
 }
 
@@ -138,7 +138,8 @@ impl Protocol for PushSum {
         ctx.mark("weight").change(node.weight, node.weight + half.weight);
         node.weight += half.weight;
         ctx.mark("estimate").change(before, node.estimate());
-        let is_still = (node.estimate() - before).abs() <= self.slack * before.abs();
+        // Without a floor, the tolerance would vanish with an average of 0.
+        let is_still = (node.estimate() - before).abs() <= self.slack * before.abs().max(1.0);
         node.still = if is_still && half.heard <= node.heard { node.still + 1 } else { 0 };
         node.heard = node.heard.max(half.heard);
         if node.still >= STILL && node.found < node.heard {

@@ -181,3 +181,14 @@ fn a_crashed_node_without_a_live_neighbor_has_no_detection_time() {
         assert_eq!(report["detect_all"].is_number(), is_detected, "{topology} {nodes}");
     }
 }
+
+/// Push-sum's error shrinks by a constant factor per round, whatever the average (Kempe, Dobra and Gehrke 2003).
+#[test]
+fn push_sum_converges_as_fast_around_zero_as_elsewhere() {
+    let lab = Lab::new("average-zero");
+    let rounds =
+        |value: i32| lab.json(&format!("run push-sum -n 4 --at '0s read 1 {value}'"))["rounds_to_all"].as_f64();
+    // The averages are 0 and 1.
+    let (at_zero, at_one) = (rounds(-9).unwrap(), rounds(-5).unwrap());
+    assert!(at_zero < 1.5 * at_one, "{at_zero} against {at_one}");
+}
