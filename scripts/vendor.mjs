@@ -52,11 +52,6 @@ const LIBRARIES = [
   },
   { from: 'marked', entry: "export { Lexer } from 'marked';", hasTypes: true },
   { from: 'leven', copy: { '.js': 'index.js', '.d.ts': 'index.d.ts' }, license: 'license' },
-  {
-    from: '@oddbird/popover-polyfill',
-    name: 'popover-polyfill',
-    entry: "export { apply, isSupported } from '@oddbird/popover-polyfill/fn';",
-  },
   d3('d3-force', '*'),
   d3('d3-hierarchy', '{ cluster, hierarchy, stratify, tree }'),
   d3('d3-scale', '{ scaleLinear, scaleLog }'),

@@ -8,7 +8,7 @@ import { EngineClient, moduleWorker } from './engine/client.js';
 import { PARTS } from './parts.js';
 import { announceDialogs } from './ui/announcer.js';
 import { checkBrowser, dismissSlowStartNotice, showStartupFailure } from './ui/browser-support.js';
-import { installFallbacks } from './ui/fallbacks.js';
+import { allowPageTranslation } from './ui/page-translation.js';
 import { inLanguage, setUpLanguage } from './ui/language.js';
 import { setUpLook } from './ui/look.js';
 import { watchZoom } from './ui/zoom.js';
@@ -28,11 +28,9 @@ export async function start(
 ) {
   const isBundled = worker !== moduleWorker;
   try {
-    checkBrowser({ isBundled });
-    if (isSpeakerWindow()) {
-      await installFallbacks();
-      return (await import('./lessons/speaker-window.js')).startSpeakerWindow();
-    }
+    checkBrowser();
+    allowPageTranslation();
+    if (isSpeakerWindow()) return (await import('./lessons/speaker-window.js')).startSpeakerWindow();
     const query = new URLSearchParams(location.search);
     const modes = new Modes();
     modes.set('embed', query.has('embed'));
@@ -46,7 +44,7 @@ export async function start(
       const client = new EngineClient(() => startedWorkers.pop() ?? worker());
       return { client, catalog: inLanguage(await client.ask('open', bytes)) };
     };
-    const [first, parts] = await Promise.all([engine(), Promise.all(PARTS), setUpLanguage(query), installFallbacks()]);
+    const [first, parts] = await Promise.all([engine(), Promise.all(PARTS), setUpLanguage(query)]);
     const onReady = () => {
       dismissSlowStartNotice();
       drops.deliverTo((drop) => app.files.openDropped(drop));

@@ -694,19 +694,6 @@ export type Edge = {
 /** How to draw an edge. */
 export type EdgeStyle = "solid" | "dotted" | "lit" | "broken" | "compare" | "message";
 
-/** The solution of the epidemic (SIR) equations for a setup. */
-export type Epidemic = {
-  /** The time of each point, in gossip intervals. Empty if the equations do not apply. */
-  at: Array<number>,
-  /** The fraction of nodes that have the update. */
-  informed: Array<number>,
-  /** The fraction of nodes that are spreading the update. */
-  infective: Array<number>,
-  /** The fraction of nodes that never get the update. */
-  residue: number | null,
-  /** A description of the curve, or the reason why there is none. */
-  sentence: string, };
-
 /** Every node's estimate of the average. It is empty unless the protocol computes one. */
 export type Estimates = {
   /** The average of all nodes' inputs, including those of crashed nodes. */
@@ -1148,7 +1135,9 @@ export type KnobEntry = {
   /** Whether the setting can be changed during a run. */
   live: boolean,
   /** The heading under which the page shows the setting. */
-  group: string, };
+  group: string,
+  /** The value that replaces the default when the user chooses the protocol on the page. */
+  preset?: string, };
 
 /** The latest version that a node has of one key, for display. */
 export type Known = {
@@ -1908,8 +1897,20 @@ export type PromiseId = "fresh-reads" | "no-false-death" | "delivery";
 /** A protocol's main purpose, by which the page's menu groups protocols. */
 export type ProtocolCategory = "spread" | "detect" | "failover" | "store" | "other";
 
-/** Extra fields of a [`ProtocolEntry`] in JavaScript's catalog. Adding them to that struct would break Rust callers. */
-export type ProtocolDetails = {
+/** The description of a protocol. */
+export type ProtocolEntry = {
+  /** The name in scenarios. */
+  name: string,
+  /** The display name. */
+  label: string,
+  /** A short description of the protocol. */
+  help: string,
+  /** All of the protocol's settings, including the shared ones. */
+  knobs: Array<KnobEntry>,
+  /** The protocol's term for a crashed node, such as “dead” or “failed”. */
+  crashed: string,
+  /** Whether a node that detects a crash notifies the others. */
+  tells_crashes: boolean,
   /** A cluster size that is large enough to show the protocol's mechanism. */
   default_nodes: number,
   /** The names of the commands that only this protocol defines, such as `leave`. */
@@ -1935,22 +1936,7 @@ export type ProtocolDetails = {
    * The settings in which zero is not taken literally: under the default size and settings in the catalog, and under
    * the initial ones in a run's description.
    */
-  zeros: Array<ZeroEntry>, };
-
-/** The description of a protocol. */
-export type ProtocolEntry = {
-  /** The name in scenarios. */
-  name: string,
-  /** The display name. */
-  label: string,
-  /** A short description of the protocol. */
-  help: string,
-  /** All of the protocol's settings, including the shared ones. */
-  knobs: Array<KnobEntry>,
-  /** The protocol's term for a crashed node, such as “dead” or “failed”. */
-  crashed: string,
-  /** Whether a node that detects a crash notifies the others. */
-  tells_crashes: boolean,
+  zeros: Array<ZeroEntry>,
   /** The message kinds. A message's `kind` is an index into this list. */
   messages: Array<MessageKind>,
   /** The protocol-specific commands. */

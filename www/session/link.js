@@ -3,6 +3,7 @@
  * there, and that text in an address, compressed, behind the version of this form.
  */
 
+import { fromBase64, toBase64 } from '../engine/base64.js';
 import { words } from '../words/words.js';
 
 /** @typedef {{ at: number, digest: string }} Standing  A moment in microseconds, and the sixteen digits of the run there. */
@@ -87,15 +88,14 @@ async function collect(stream, most) {
 
 /** @param {Uint8Array} bytes */
 function toBase64url(bytes) {
-  const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 /** @param {string} text */
 function fromBase64url(text) {
   if (!/^[\w-]+$/.test(text)) throw new Error(words.link.signs);
   try {
-    return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (sign) => sign.charCodeAt(0));
+    return fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'));
   } catch {
     throw new Error(words.link.cutOff);
   }

@@ -1,11 +1,9 @@
 /** What the page needs of a browser, and what it says when it cannot start. The loader runs this before anything else. */
 import { OUTDATED_ENGINE } from '../engine/version.js';
 
-/** The oldest browsers that run the one-file page. A test compares the style sheets and the README with them. */
-export const MIN_VERSIONS = { Safari: '16.4', Chrome: '111', Edge: '111', Firefox: '121' };
+/** The oldest browsers that run the page. A test compares the style sheets and the README with them. */
+export const MIN_VERSIONS = { Safari: '17.4', Chrome: '117', Edge: '117', Firefox: '125' };
 export const BUNDLE_TARGETS = Object.entries(MIN_VERSIONS).map(([name, version]) => name.toLowerCase() + version);
-/** The sources use CSS nesting, which the bundler removes. */
-export const UNBUNDLED_MIN_VERSIONS = { ...MIN_VERSIONS, Safari: '16.5', Chrome: '112', Edge: '112' };
 
 /** @type {Record<string, () => unknown>} */
 const REQUIRED_FEATURES = {
@@ -15,18 +13,16 @@ const REQUIRED_FEATURES = {
   'the CSS selector :has()': () => CSS.supports('selector(:has(a))'),
   'CSS container queries': () => CSS.supports('container-type: size'),
   'CSS color-mix()': () => CSS.supports('color: color-mix(in srgb, red, blue)'),
-  'recent JavaScript': () => 'toSorted' in Array.prototype && 'toWellFormed' in String.prototype,
+  'CSS nesting': () => 'cssRules' in CSSStyleRule.prototype,
+  popovers: () => 'popover' in HTMLElement.prototype,
+  'recent JavaScript': () => 'groupBy' in Map && 'toWellFormed' in String.prototype,
 };
 
-/** @type {Record<string, () => unknown>} */
-const UNBUNDLED_FEATURES = { ...REQUIRED_FEATURES, 'CSS nesting': () => 'cssRules' in CSSStyleRule.prototype };
-
 /** Throws an error that names the features this browser lacks, if any. */
-export function checkBrowser({ isBundled = true } = {}) {
-  const features = isBundled ? REQUIRED_FEATURES : UNBUNDLED_FEATURES;
-  const missing = Object.keys(features).filter((name) => {
+export function checkBrowser() {
+  const missing = Object.keys(REQUIRED_FEATURES).filter((name) => {
     try {
-      return !features[name]();
+      return !REQUIRED_FEATURES[name]();
     } catch {
       return true;
     }
@@ -77,7 +73,7 @@ export function showStartupFailure(error, { isBundled = true } = {}) {
     const remedy = isBundled ? 'Press “Use the prebuilt engine”.' : 'Run “wasm-pack build” and reload.';
     return showStartupNotice(`Gossip Workshop could not start. ${cause}. ${remedy}`);
   }
-  const browsers = Object.entries(isBundled ? MIN_VERSIONS : UNBUNDLED_MIN_VERSIONS).map((entry) => entry.join(' '));
+  const browsers = Object.entries(MIN_VERSIONS).map((entry) => entry.join(' '));
   const advice = isBundled ? BUNDLED_ADVICE : UNBUNDLED_ADVICE;
   const needs = `It needs one of these browsers, or a later version: ${browsers.join(', ')}.`;
   showStartupNotice(`Gossip Workshop could not start. ${cause}. ${needs} ${advice}`);

@@ -8,9 +8,6 @@ import en from './en.js';
  *   : { [Key in keyof Table]?: Translation<Table[Key]> }} Translation
  */
 
-/** What a template prints when it gets a value of the wrong kind. */
-const BROKEN_VALUE = /undefined|NaN|\[object Object\]/;
-
 /**
  * Returns whether `value` is a table of entries. An entry is a string, a function or an array of those.
  * @param {unknown} value
@@ -40,26 +37,6 @@ export function fits(translation, english) {
 }
 
 /**
- * Returns a function that falls back to English when the translation expects arguments of other types.
- * @param {Function} translation
- * @param {Function} english
- */
-function guarded(translation, english) {
-  return (/** @type {unknown[]} */ ...values) => {
-    let text;
-    try {
-      text = translation(...values);
-    } catch {
-      return english(...values);
-    }
-    if (!BROKEN_VALUE.test(text)) return text;
-    // The word may be part of a user's text.
-    const fallback = english(...values);
-    return BROKEN_VALUE.test(fallback) ? text : fallback;
-  };
-}
-
-/**
  * Returns a table with exactly the keys of `english`, translated where the translation fits.
  * @template Value
  * @param {unknown} translation
@@ -72,7 +49,5 @@ export function withFallback(translation, english) {
     const entries = Object.entries(english).map(([key, entry]) => [key, withFallback(translation[key], entry)]);
     return Object.fromEntries(entries);
   }
-  if (!fits(translation, english)) return english;
-  const entry = typeof english === 'function' ? guarded(/** @type {Function} */ (translation), english) : translation;
-  return /** @type {Value} */ (entry);
+  return fits(translation, english) ? /** @type {Value} */ (translation) : english;
 }

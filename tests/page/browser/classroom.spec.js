@@ -1,6 +1,6 @@
 // Remotes, keyboards, screens and browsers that a teacher may find in a classroom.
 import { readFileSync } from 'node:fs';
-import { MIN_VERSIONS, UNBUNDLED_MIN_VERSIONS } from '../../../www/ui/browser-support.js';
+import { MIN_VERSIONS } from '../../../www/ui/browser-support.js';
 import words from '../../../www/words/en.js';
 import { dropFile, expect, press, status, test } from './fixtures.js';
 import { stepOf } from './lesson.js';
@@ -169,24 +169,15 @@ test('Copy link works without the clipboard API', async ({ page }) => {
 });
 
 test('a browser that is too old is told what it lacks and which versions work @disk-only', async ({ page }) => {
-  await page.addInitScript(() => delete window.DecompressionStream);
+  await page.addInitScript(() => {
+    delete window.DecompressionStream;
+    delete HTMLElement.prototype.popover;
+  });
   await page.goto(BUILT_PAGE);
-  await expect(page.getByRole('alert')).toContainText('compression streams');
+  await expect(page.getByRole('alert')).toContainText('compression streams, popovers');
   for (const [name, version] of Object.entries(MIN_VERSIONS)) {
     await expect(page.getByRole('alert')).toContainText(`${name} ${version}`);
   }
-});
-
-test('only the unbundled sources need CSS nesting, and they name their own minimum', async ({ page }) => {
-  await page.addInitScript(() => {
-    delete CSSStyleRule.prototype.cssRules;
-    delete CSSGroupingRule.prototype.cssRules;
-  });
-  await page.goto('index.html');
-  await expect(page.getByRole('alert')).toContainText('CSS nesting');
-  await expect(page.getByRole('alert')).toContainText(`Safari ${UNBUNDLED_MIN_VERSIONS.Safari}`);
-  await open(page, BUILT_PAGE);
-  await expect(page.getByRole('alert')).toBeHidden();
 });
 
 test('an error in the first script, or an incomplete download, shows a notice @disk-only', async ({
@@ -217,23 +208,6 @@ test('a page whose script is running says only that it is loading @disk @modules
   });
   await page.goto('index.html');
   await expect(page.locator('#slow-start')).toHaveText('Gossip Workshop is loading…');
-});
-
-test('menus and settings work without popovers and Map.groupBy, as in Safari 16.4 @disk-only', async ({ page }) => {
-  await page.addInitScript(() => {
-    delete Map.groupBy;
-    for (const name of ['popover', 'showPopover', 'hidePopover', 'togglePopover']) delete HTMLElement.prototype[name];
-  });
-  await open(page, BUILT_PAGE);
-  // Chromium's own style sheet hides popovers that it has not opened itself. An older browser's does not.
-  await page.addStyleTag({ content: '.\\:popover-open { display: block }' });
-  await page.getByRole('button', { name: /^Node 3,/ }).click({ button: 'right' });
-  await expect(page.getByRole('dialog', { name: 'Node 3' })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog', { name: 'Node 3' })).toBeHidden();
-  await page.keyboard.press('s');
-  await press(page, words.workbench.allSettings);
-  await expect(page.locator('#side summary').first()).toBeVisible();
 });
 
 test('a lesson plays in a sandboxed frame, which has no storage and no origin', async ({ page, baseURL }) => {

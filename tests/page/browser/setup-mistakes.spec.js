@@ -1,7 +1,6 @@
 // A server or a build that the page cannot use leads to the prebuilt page, with a note that names the cause.
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { NEWEST_FUNCTION } from '../../../www/engine/version.js';
 import words from '../../../www/words/en.js';
 import { withChangedEngine } from './changed-engine.js';
 import { expect, press, status, lenientTest as test } from './fixtures.js';
@@ -39,7 +38,7 @@ test('a chosen build for the web target is refused, even beside the bindings of 
 test('a chosen build from an earlier release is refused, and the page keeps running', ({ page }) =>
   withChangedEngine(async (folder, [glue]) => {
     const bindings = await readFile(glue, 'utf8');
-    await writeFile(glue, bindings.replace(`export function ${NEWEST_FUNCTION}(`, 'function missing('));
+    await writeFile(glue, bindings.replace('export function version(', 'function missing('));
     await page.goto('www/dist/gossip-workshop.html?instead=engine');
     await page.locator('#engine-folder').setInputFiles(folder);
     await expect(page.getByRole('alert')).toContainText(say.outdated);

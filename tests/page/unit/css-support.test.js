@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { BUNDLE_TARGETS, MIN_VERSIONS, UNBUNDLED_MIN_VERSIONS } from '../../../www/ui/browser-support.js';
+import { BUNDLE_TARGETS, MIN_VERSIONS } from '../../../www/ui/browser-support.js';
 import { findUnsupported, isSupported } from '../../project/css-support.js';
 import { listFiles } from '../../project/files.js';
 
@@ -48,13 +48,11 @@ test('bundling keeps the fallbacks, and removes nesting', async () => {
   assert.ok(!outputFiles[0].text.includes('&'));
 });
 
-test('the minimum for unbundled sources has CSS nesting', () => {
-  const { css, api } = createRequire(import.meta.url)('@mdn/browser-compat-data');
-  // The page detects nesting by the second of these.
-  for (const feature of [css.selectors.nesting, api.CSSStyleRule.cssRules]) {
-    assert.ok(isSupported(feature, UNBUNDLED_MIN_VERSIONS));
-    assert.ok(!isSupported(feature, MIN_VERSIONS));
-  }
+test('the oldest browsers have the features that the page checks for', () => {
+  const { css, api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data');
+  const { Map: map } = javascript.builtins;
+  for (const feature of [css.selectors.nesting, api.CSSStyleRule.cssRules, api.HTMLElement.popover, map.groupBy])
+    assert.ok(isSupported(feature, MIN_VERSIONS));
 });
 
 test('the manual names the same versions', () => {
@@ -63,7 +61,6 @@ test('the manual names the same versions', () => {
     return `Safari ${Safari}, Chrome or Edge ${Chrome}, Firefox ${Firefox}`;
   };
   assert.ok(read('README.md').includes(listOf(MIN_VERSIONS)));
-  assert.ok(read('CONTRIBUTING.md').includes(listOf(UNBUNDLED_MIN_VERSIONS)));
 });
 
 /** Each case has a feature, a use of it that breaks in Safari 16.4 or Chrome 111, and one that works. */

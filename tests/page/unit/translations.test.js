@@ -61,15 +61,13 @@ test('English replaces a translation whose placeholders or shape no longer fit',
   assert.deepEqual(withFallback(german, english), { ...english, value: '{pizza}' });
 });
 
-test('English replaces a function that expects other arguments', () => {
-  const say = (translation, value) => withFallback(translation, (name) => `Node ${name.id ?? name}`)(value);
-  const stale = [(a, b) => `${a} ${b}`, (ids) => ids.join(), (id) => `${id * 2}`, (id) => `${id}`, ({ n }) => `${n}`];
-  for (const translation of [...stale, 'Knoten']) assert.equal(say(translation, { id: 3 }), 'Node 3');
-  for (const name of ['3', 'undefined'])
-    assert.equal(
-      say((id) => `Knoten ${id}`, name),
-      `Knoten ${name}`,
-    );
+test('English replaces a function that expects another number of arguments', () => {
+  const say = (translation) => withFallback(translation, (id) => `Node ${id}`)(3);
+  assert.deepEqual([(a, b) => `${a} ${b}`, 'Knoten', (id) => `Knoten ${id}`].map(say), [
+    'Node 3',
+    'Node 3',
+    'Knoten 3',
+  ]);
 });
 
 test('a lesson with a new step shows that step in English, and the rest translated', (t) => {

@@ -12,7 +12,7 @@ export default {
   dismiss: 'Ausblenden',
   failed: (/** @type {string} */ text) => `Die Engine ließ sich nicht laden: ${text}`,
   missing: 'Im Ordner fehlen die Dateien _bg.wasm und _bg.js, die „wasm-pack build“ nach pkg schreibt.',
-  outdated: 'pkg stammt aus einer früheren Version. Führe „wasm-pack build“ noch einmal aus.',
+  outdated: 'pkg stammt aus einer anderen Version. Führe „wasm-pack build“ noch einmal aus.',
   wrongTarget:
     'pkg wurde für ein anderes Ziel gebaut, etwa „--target web“. Führe „wasm-pack build“ ohne „--target“ aus.',
   wrongContentType: (/** @type {string} */ text) =>

@@ -12,7 +12,7 @@ export default {
   dismiss: 'Dismiss',
   failed: (/** @type {string} */ text) => `Could not load the engine: ${text}`,
   missing: 'the folder needs the _bg.wasm and _bg.js files that “wasm-pack build” writes to pkg.',
-  outdated: 'pkg is from an earlier release. Run “wasm-pack build” again.',
+  outdated: 'pkg is from another release. Run “wasm-pack build” again.',
   wrongTarget: 'pkg was built for another target, such as “--target web”. Run “wasm-pack build” without “--target”.',
   wrongContentType: (/** @type {string} */ text) =>
     `This is the prebuilt page, because your server sends JavaScript as “${text}”. Serve .js files as “text/javascript” to run your own build.`,

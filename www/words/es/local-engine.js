@@ -12,7 +12,7 @@ export default {
   dismiss: 'Ocultar',
   failed: (/** @type {string} */ text) => `No se pudo cargar el motor: ${text}`,
   missing: 'faltan los archivos _bg.wasm y _bg.js que «wasm-pack build» escribe en pkg.',
-  outdated: 'pkg es de una versión anterior. Vuelve a ejecutar «wasm-pack build».',
+  outdated: 'pkg es de otra versión. Vuelve a ejecutar «wasm-pack build».',
   wrongTarget: 'pkg se compiló para otro destino, como «--target web». Ejecuta «wasm-pack build» sin «--target».',
   wrongContentType: (/** @type {string} */ text) =>
     `Esta es la página precompilada, porque tu servidor envía JavaScript como «${text}». Sirve los archivos .js como «text/javascript» para usar tu compilación.`,
