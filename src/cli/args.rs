@@ -120,7 +120,7 @@ pub enum Task {
     #[command(after_help = find_failure::EXAMPLES)]
     FindFailure(FindFailure),
     /// Prints a sweep's statistics from the files written by `sweep --each`
-    #[command(name = "summarize", visible_alias = "summarise")]
+    #[command(name = "summarize")]
     Summarise(Summarise),
     /// Replays a scenario or recording, and prints its event log and digest
     Replay(Replay),

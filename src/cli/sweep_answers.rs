@@ -22,6 +22,8 @@ use std::ops::Range;
 use std::path::Path;
 
 const HEADING: [&str; 8] = ["", "question", "answered", "median s", "p5–p95", "no effect", "stuck", "waiting"];
+/// The last columns of the file that `--each` writes.
+const RUN_COLUMNS: [&str; 4] = ["seed", "question", "result", "seconds"];
 const CSV_COLUMNS: [&str; 8] = ["question", "answered", "no_effect", "stuck", "waiting", "p5", "p50", "p95"];
 
 /// Prints a row for each combination and kind of awaited outcome, and the first run's result as an example of what was
@@ -37,7 +39,8 @@ pub fn print(
         return Err(Problem::new("answers", format!("Questions are kept up to {MAX_NODES_ON_PAGE} nodes.")).into());
     }
     if let Some(path) = &args.each {
-        runs_csv::check_replaceable(path)?;
+        // Such a file does not say which sweep wrote it.
+        runs_csv::check_replaceable(path, None)?;
         if path.is_dir() || path.parent().is_some_and(|parent| parent != Path::new("") && !parent.is_dir()) {
             return Err(unwritable(path, "it is not a file in an existing directory").into());
         }
@@ -68,7 +71,7 @@ pub fn print(
     limits::note_count(limited_runs);
     if let Some(path) = &args.each {
         let mut text = Vec::new();
-        write_csv(&cells[0], runs_csv::ANSWER_COLUMNS, runs, &mut text)?;
+        write_csv(&cells[0], RUN_COLUMNS, runs, &mut text)?;
         std::fs::write(path, text).map_err(|error| unwritable(path, error))?;
     }
     if args.form.json {

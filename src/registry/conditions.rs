@@ -6,7 +6,7 @@ use super::Registry;
 use crate::knob::Problem;
 use crate::settings::{Settings, Setup};
 use crate::sim::command::{self, Command, Timed};
-use Need::{Above, OneOf};
+use Need::{Above, Datagrams, OneOf};
 
 /// Settings that count only while all of `needs` hold.
 struct Condition {
@@ -21,6 +21,8 @@ struct Condition {
 enum Need {
     OneOf(&'static str, &'static [&'static str]),
     Above(&'static str, u64),
+    /// No setting meets this: the protocol sends everything over TCP.
+    Datagrams,
 }
 
 const ALL: &[&str] = &[];
@@ -34,10 +36,12 @@ const TIMERS: Need = OneOf("clock", &["timers", "poisson"]);
 const REPAIRS: Need = OneOf("anti-entropy", ON);
 const LIFEGUARD: Need = OneOf("detector", &["lifeguard"]);
 
-/// A setting belongs here only if it otherwise leaves every run exactly the same, which
-/// `tests/page/unit/lab-charts.test.js` checks.
+/// A setting belongs here if, and only if, it otherwise leaves every run exactly the same. Both are checked in
+/// `tests/page/unit/ignored-settings.test.js`.
 const CONDITIONS: &[Condition] = &[
     condition(ALL, &["latency", "duplication"], &[TIMERS]),
+    condition(&["redis", "dynamo", "cassandra", "riak"], &["duplication"], &[Datagrams]),
+    condition(MEMBERLIST, &["duplication"], &[OneOf("transport", &["udp"])]),
     condition(ALL, &["zone-latency"], &[TIMERS, Above("zones", 1)]),
     condition(ALL, &["buffer"], &[Above("capacity", 0)]),
     condition(RUMOR, &["k"], &[OneOf("stop", &["counter", "coin", "sends", "retransmit", "heard"])]),
@@ -55,6 +59,8 @@ const CONDITIONS: &[Condition] = &[
     condition(MEMBERLIST, &["awareness-max"], &[LIFEGUARD, OneOf("health", ON)]),
     condition(MEMBERLIST, &["indirect-checks"], &[OneOf("indirect", ON)]),
     condition(MEMBERLIST, &["gossip-nodes"], &[OneOf("gossip", ON)]),
+    condition(MEMBERLIST, &["contacts"], &[OneOf("formed", ON)]),
+    condition(&["consul"], &["wan-gossip-nodes"], &[OneOf("gossip", ON)]),
     condition(&["redis"], &["replicas"], &[OneOf("masters", &["0"])]),
 ];
 
@@ -71,18 +77,20 @@ impl Need {
         match self {
             OneOf(name, values) => settings.text(name).is_none_or(|value| values.contains(&value.as_str())),
             Above(name, limit) => !settings.has(name) || settings.whole(name) > limit,
+            Datagrams => false,
         }
     }
 
-    /// Returns a phrase that follows “set”, such as “stop to counter or coin”.
-    fn advice(self) -> String {
-        match self {
+    /// Returns a phrase that follows “set”, such as “stop to counter or coin”, unless no setting helps.
+    fn advice(self) -> Option<String> {
+        Some(match self {
             OneOf(name, [others @ .., last]) if !others.is_empty() => {
                 format!("{name} to {} or {last}", others.join(", "))
             }
             OneOf(name, only) => format!("{name} to {}", only.concat()),
             Above(name, limit) => format!("{name} above {limit}"),
-        }
+            Datagrams => return None,
+        })
     }
 }
 
@@ -107,8 +115,14 @@ impl Registry {
             first.get_or_insert(needs);
         }
         let Some(needs) = first else { return Ok(()) };
-        let advice = Vec::from_iter(needs.into_iter().map(Need::advice)).join(", and ");
-        Err(Problem::new(setting, format!("Every run would ignore “{setting}”. To make it count, set {advice}.")))
+        let message = match Option::<Vec<_>>::from_iter(needs.into_iter().map(Need::advice)) {
+            Some(steps) => {
+                let advice = steps.join(", and ");
+                format!("Every run would ignore “{setting}”. To make it count, set {advice}.")
+            }
+            None => format!("Every run would ignore “{setting}”, because this protocol sends only over TCP."),
+        };
+        Err(Problem::new(setting, message))
     }
 
     /// Returns each setting that a run ignores, with the requirements that its initial settings do not meet.
@@ -158,6 +172,7 @@ mod tests {
                 let (name, values) = match *need {
                     OneOf(name, values) => (name, values.iter().map(ToString::to_string).collect()),
                     Above(name, limit) => (name, vec![limit.to_string()]),
+                    Datagrams => continue,
                 };
                 for value in values {
                     assert_eq!(knob(name).text(knob(name).parse(&value).unwrap()), value);

@@ -22,8 +22,6 @@ const BEFORE: [[&str; 2]; 2] = [["protocol", "nodes"], ["seed", "ended"]];
 const ERROR: [&str; 4] = ["crashed_nodes", "error_node", "error_seconds", "error"];
 /// The columns after the metrics. The last one always has 16 digits, so a truncated row can be detected.
 const AFTER: [&str; 7] = ["delays_in", "digest", "scenario", "run", "runs", "shards", "sweep"];
-/// The last columns of the file that `sweep --answers --each` writes.
-pub const ANSWER_COLUMNS: [&str; 4] = ["seed", "question", "result", "seconds"];
 /// How many metrics precede the columns in [`AFTER`]. The rest follow them, so that no column changes its position. They
 /// are optional, because older files lack them, and some tools drop a row's empty last cells.
 const EARLY_METRICS: usize = 33;

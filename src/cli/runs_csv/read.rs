@@ -1,6 +1,6 @@
 //! Reads the file of `sweep --each` by column name, also after a spreadsheet, R or pandas has saved it again.
 
-use super::{ANSWER_COLUMNS, EARLY_METRICS, ERROR, Sweep, number};
+use super::{EARLY_METRICS, ERROR, Sweep, number};
 use crate::cli::console::ProgramError;
 use crate::cli::relevant::index;
 use crate::lab::Outcome;
@@ -64,21 +64,16 @@ fn records(text: &str, delimiter: u8) -> impl Iterator<Item = StringRecord> {
     builder.from_reader(text.as_bytes()).into_records().map(|record| record.expect("any text is flexible CSV"))
 }
 
-/// Returns the delimiter, and the first row that has at least `min` of `columns`.
-fn find_header(text: &str, columns: &[&str], min: usize) -> Option<(u8, StringRecord)> {
-    let is_header = |row: &StringRecord| row.iter().filter(|name| columns.contains(&&*normalize(name))).count() >= min;
+/// Returns the delimiter, and the first row that names several of the required columns.
+fn find_header(text: &str) -> Option<(u8, StringRecord)> {
+    let is_header = |row: &StringRecord| row.iter().filter(|name| REQUIRED.contains(&&*normalize(name))).count() >= 3;
     let find = |delimiter| Some((delimiter, records(text, delimiter).take(MAX_TITLE_ROWS).find(is_header)?));
     DELIMITERS.into_iter().find_map(find)
 }
 
-/// Returns whether a text has a whole header that `--each` writes, with or without `--answers`.
-pub(super) fn has_header(text: &str) -> bool {
-    [&REQUIRED[..], &ANSWER_COLUMNS].iter().any(|columns| find_header(text, columns, columns.len()).is_some())
-}
-
 impl<'a> Table<'a> {
     pub fn new(text: &'a str) -> Result<Self, String> {
-        let (delimiter, header) = find_header(text, &REQUIRED, 3).ok_or(
+        let (delimiter, header) = find_header(text).ok_or(
             "No header row names the columns seed, run and sweep. \
              Use a file written by `sweep --each`; the output of `--csv` is already a summary.",
         )?;

@@ -2,7 +2,7 @@
 //!
 //! Each run is appended to `FILE.partial` when it ends. `FILE` is replaced, by a rename, only when all have ended.
 
-use super::{AFTER, BEFORE, EARLY_METRICS, ERROR, Outcomes, SeedResult, Sweep};
+use super::{AFTER, BEFORE, EARLY_METRICS, ERROR, Outcomes, Run, SeedResult, Shard, Sweep, Table};
 use crate::cli::console::{Crashes, ProgramError};
 use crate::cli::output::csv_error;
 use crate::cli::report::{delays_in, digest};
@@ -56,8 +56,14 @@ impl Target {
 impl<'a> RunsFile<'a> {
     /// Opens the output and writes its header. Call this before the first run, so that an unwritable path is reported
     /// at once.
-    pub fn create(path: &'a Path, sweep: Sweep, cells: &'a [Cell], first_seed: u64) -> Result<Self, Problem> {
-        check_replaceable(path)?;
+    pub fn create(
+        path: &'a Path,
+        sweep: Sweep,
+        shard: Shard,
+        cells: &'a [Cell],
+        first_seed: u64,
+    ) -> Result<Self, Problem> {
+        check_replaceable(path, Some((&sweep, shard)))?;
         let target = Target::open(path).map_err(|error| unwritable(path, &error, None))?;
         let has_program = cells.iter().any(|cell| cell.setup.protocol == "program");
         let file = Self { path, target, sweep, cells, first_seed, has_program };
@@ -154,20 +160,33 @@ impl<'a> RunsFile<'a> {
     }
 }
 
-/// Refuses an existing file, unless it is empty or has a header that `--each` writes.
-pub fn check_replaceable(path: &Path) -> Result<(), Problem> {
+/// Refuses an existing file, unless it is empty or holds only runs of `rerun`, as after a requeued job.
+pub fn check_replaceable(path: &Path, rerun: Option<(&Sweep, Shard)>) -> Result<(), Problem> {
     if !is_regular_file(path) {
         return Ok(());
     }
-    let mut start = Vec::new();
-    File::open(path)
-        .and_then(|file| file.take(MAX_HEADER_BYTES).read_to_end(&mut start))
-        .map_err(|error| unwritable(path, &error, None))?;
-    if start.is_empty() || super::read::has_header(&normalize(&String::from_utf8_lossy(&start))) {
+    let read = |limit| {
+        let mut bytes = Vec::new();
+        File::open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes))?;
+        Ok(normalize(&String::from_utf8_lossy(&bytes)).to_string())
+    };
+    let unreadable = |error: io::Error| unwritable(path, &error, None);
+    let start = read(MAX_HEADER_BYTES).map_err(unreadable)?;
+    if start.is_empty() {
         return Ok(());
     }
+    // Only a file that begins like a sweep's is worth reading whole.
+    if let Some((sweep, shard)) = rerun
+        && Table::new(&start).is_ok()
+        && let Ok(table) = Table::new(&read(u64::MAX).map_err(unreadable)?)
+    {
+        let is_own = |run: Run| run.sweep == *sweep && Shard::of_run(run.number, shard.of) == shard.number;
+        if table.rows().all(|row| row.run().is_ok_and(is_own)) {
+            return Ok(());
+        }
+    }
     let name = input::printable(path);
-    Err(Problem::new("each", format!("{name} exists, and was not written by --each. Choose another file name.")))
+    Err(Problem::new("each", format!("{name} exists, and --each would lose what it holds. Choose another file name.")))
 }
 
 fn is_regular_file(path: &Path) -> bool {

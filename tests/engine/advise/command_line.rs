@@ -1,4 +1,4 @@
-//! `gossip-lab advise` and `summarise` on the files in `tests/fixtures/configs/`.
+//! `gossip-lab advise` and `summarize` on the files in `tests/fixtures/configs/`.
 
 use super::Case;
 use crate::sampling::every_nth;
@@ -135,7 +135,7 @@ fn two_files_are_compared_unless_they_are_merged() {
 
 #[test]
 fn runs_that_a_spreadsheet_saved_are_summarized() {
-    let summary = |file| serde_json::from_str::<Value>(&lab(&format!("summarise {file} --json")).unwrap()).unwrap();
+    let summary = |file| serde_json::from_str::<Value>(&lab(&format!("summarize {file} --json")).unwrap()).unwrap();
     assert_eq!(summary("csv-saved-a.csv")["messages"]["mean"], 22.75);
     assert_eq!(summary("csv-nan-a.csv")["messages"]["mean"], 22.75);
 }

@@ -9,13 +9,13 @@ use std::{fs, thread};
 #[test]
 fn a_killed_sweep_keeps_the_old_file_and_its_finished_runs() {
     let lab = Lab::new("killed");
-    let old = lab.read("sweep.csv");
+    lab.write("sweep.csv", "");
     let mut child = lab.command("sweep --nodes 200 --runs 1000000 --cores 1 --each sweep.csv").spawn().unwrap();
     let lines = || fs::read_to_string(lab.0.join("sweep.csv.partial")).unwrap_or_default().lines().count();
     (0..6_000).take_while(|_| lines() < 4).for_each(|_| thread::sleep(Duration::from_millis(10)));
     child.kill().unwrap();
     child.wait().unwrap();
-    assert_eq!(lab.read("sweep.csv"), old);
+    assert_eq!(lab.read("sweep.csv"), "");
 
     let runs = lines() - 1;
     lab.refuses("summarize sweep.csv.partial", &format!("Found {runs} of 1000000 runs"));
@@ -42,20 +42,32 @@ fn a_sweep_replaces_no_file_but_that_of_a_sweep() {
     for flags in ["", "--answers", "--scenario mail.gossip"] {
         for file in ["mail.gossip", "my_node.py", "summary.csv"] {
             let old = lab.read(file);
-            lab.refuses(&format!("sweep --runs 1 {flags} --each ./{file}"), "was not written by --each");
+            lab.refuses(&format!("sweep --runs 1 {flags} --each ./{file}"), "would lose what it holds");
             assert_eq!(lab.read(file), old);
         }
     }
-    lab.write("empty.csv", "");
-    for (flags, file) in [("", "empty.csv"), ("--answers", "sweep.csv"), ("", "sweep.csv")] {
-        lab.text(&format!("sweep --runs 3 {flags} --each {file}"));
-        assert_eq!(lab.read(file).lines().count(), 4);
-        // A spreadsheet saves the header with a byte order mark and quotes.
-        let header = lab.read(file).lines().next().unwrap().replace(',', "\";\"");
-        lab.write("resaved.csv", format!("\u{feff}\"{header}\"\r\n"));
-        lab.text("sweep --runs 3 --each resaved.csv");
-        assert_eq!(lab.read("resaved.csv").lines().count(), 4);
+}
+
+#[test]
+fn only_the_same_sweep_and_shard_replace_their_runs() {
+    let lab = Lab::new("other-sweep");
+    let first = "sweep --runs 4 --shard 1/2 --each runs.csv";
+    lab.write("runs.csv", "");
+    lab.text(first);
+    let rows = lab.read("runs.csv");
+    for other in ["swim --runs 4 --shard 1/2", "--runs 4 --shard 2/2", "--runs 4", "--runs 6 --shard 1/2", "--answers"]
+    {
+        lab.refuses(&format!("sweep {other} --each runs.csv"), "would lose what it holds");
+        assert_eq!(lab.read("runs.csv"), rows);
     }
+    // A spreadsheet adds a byte order mark and CRLF.
+    lab.write("runs.csv", format!("\u{feff}{}", rows.replace('\n', "\r\n")));
+    lab.text(first);
+    assert_eq!(lab.read("runs.csv"), rows);
+
+    lab.text("sweep --runs 4 --shard 2/2 --each second.csv");
+    lab.write("runs.csv", rows + &lab.read("second.csv"));
+    lab.refuses(first, "would lose what it holds");
 }
 
 #[test]
@@ -76,6 +88,7 @@ fn an_overlong_line_is_refused_before_the_rest_is_read() {
 #[test]
 fn rows_are_written_in_order_through_symlinks_and_pipes() {
     let lab = Lab::new("links");
+    lab.write("sweep.csv", "");
     std::os::unix::fs::symlink("sweep.csv", lab.0.join("link.csv")).unwrap();
     lab.text("sweep --nodes 50,5 --runs 9 --cores 4 --each link.csv");
     assert_eq!(lab.text("sweep --nodes 50,5 --runs 9 --cores 1 --shard 1/1 --each /dev/stdout"), lab.read("sweep.csv"));

@@ -291,7 +291,7 @@ fn a_file_sets_the_topology_and_the_size() {
     lab.refuses("run --topology edges.txt -n 9", "has 5 nodes");
     lab.refuses("run --topology missing.txt", "cannot be read");
     lab.refuses("sweep --topology edges.txt,mesh", "cannot be in a list");
-    lab.refuses("sweep --topology edges.txt --each edges.txt", "was not written by --each");
+    lab.refuses("sweep --topology edges.txt --each edges.txt", "would lose what it holds");
 }
 
 proptest! {

@@ -37,3 +37,22 @@ fn a_single_ignored_value_is_accepted_and_not_named() {
     }
     assert_eq!(lab.json("run --set k=2")["set"]["k"], "2");
 }
+
+#[test]
+fn duplication_cannot_be_varied_where_everything_goes_over_tcp() {
+    let lab = Lab::new("ignored-duplication");
+    for protocol in ["redis", "dynamo", "cassandra", "riak"] {
+        lab.refuses(&format!("sweep {protocol} --set duplication=0,50%"), "sends only over TCP");
+    }
+    lab.refuses("sweep swim --set transport=tcp --set duplication=0,50%", "set transport to udp");
+}
+
+/// Without suspicion, only a push-pull that reports a live node as dead starts a suspicion timer.
+#[test]
+fn a_setting_that_could_count_but_changes_no_run_is_named() {
+    let lab = Lab::new("ignored-idle");
+    let notes = |flags| lab.exits(0, &format!("sweep swim -n 8 --runs 2 --at '3s kill 3' {flags}")).1;
+    let idle = "No run changed with “suspicion-mult”";
+    assert!(notes("--set detector=plain --set suspicion-mult=2,8").contains(idle));
+    assert!(!notes("--set detector=plain,suspicion --set suspicion-mult=2,8").contains("No run changed"));
+}

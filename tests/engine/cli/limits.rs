@@ -54,7 +54,7 @@ fn every_command_that_measures_says_when_a_limit_is_reached_and_only_then() {
             "run --scenario run.gossip --until 2s",
             "replay run.gossip --until 2s",
             &format!("sweep --scenario run.gossip --until 2s --runs 2 --each {nodes}.csv"),
-            &format!("summarise {nodes}.csv"),
+            &format!("summarize {nodes}.csv"),
             "what-if --scenario run.gossip --change loss=1% --runs 1",
         ] {
             let (_, err) = lab.exits(0, line);

@@ -5,6 +5,7 @@ use super::released::fixture;
 use std::fs;
 
 const MODEL_CHANGED: &str = "older model of TCP";
+const CORRECTED: &str = "a release has corrected its model";
 
 /// The stored runs that no longer give their digest, each with words from the reason.
 const CHANGED: [(&str, &str); 21] = [
@@ -27,8 +28,8 @@ const CHANGED: [(&str, &str); 21] = [
     ("782aa22/riak-partition", MODEL_CHANGED),
     ("782aa22/serf-cut", MODEL_CHANGED),
     ("782aa22/swim-udp-blocked", MODEL_CHANGED),
-    ("612d7fb/consul-restart-under-loss", "join address"),
-    ("612d7fb/riak-pause-and-isolation", "coordinator"),
+    ("612d7fb/consul-restart-under-loss", CORRECTED),
+    ("612d7fb/riak-pause-and-isolation", CORRECTED),
 ];
 
 /// Returns the release and the name, without its extension, of every stored scenario file.

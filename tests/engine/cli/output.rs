@@ -34,6 +34,7 @@ fn list_shows_one_protocol() {
     let text = lab.text("list swim");
     assert!(text.starts_with("swim: ") && text.contains("probe-interval=") && !text.contains("node-timeout="));
     assert_eq!(lab.json("list redis")["protocols"].as_array().unwrap().len(), 1);
+    assert!(lab.json("list swim")["protocols"][0]["default_nodes"].is_u64());
     lab.refuses("list swimm", "“swim”");
 }
 

@@ -30,6 +30,7 @@ fn summarize_reports_crashes_as_the_sweep_did() {
     let sometimes = format!("{}assert me > 1 or random() < 0.5\n", lab.read("my_node.py"));
     for (program, flags) in [(TYPO, ""), (&sometimes, "--nodes 2,3 --until 3s --at '2s restart 1'")] {
         lab.write("node.py", program);
+        lab.write("runs.csv", "");
         for form in ["", "--json"] {
             let sweep = lab.exits(1, &format!("sweep --program node.py --runs 6 --each runs.csv {flags} {form}"));
             assert!(sweep.0.contains("Error") && !sweep.0.contains("had every update"), "{}", sweep.0);

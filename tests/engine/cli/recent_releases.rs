@@ -141,6 +141,7 @@ fn the_sweep_column_keeps_its_hash() {
     let release = &RELEASES[0];
     let lab = lab(release, "sweep");
     let hash_of = |flags: &str| {
+        lab.write("each.csv", "");
         lab.text(&format!("sweep --runs 2 --each each.csv --topology friends.csv {flags}"));
         sweep_hash(&lab.read("each.csv"))
     };

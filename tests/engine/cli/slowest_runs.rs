@@ -58,6 +58,7 @@ fn an_ignored_topology_in_a_stored_sweep_hides_no_unfinished_run() {
 fn a_time_is_unfinished_only_if_its_outcome_was_due() {
     let lab = Lab::new("slowest-due");
     let expect = |flags: &str, expected: &[(&str, [u64; 2])]| {
+        lab.write("runs.csv", "");
         let sweep = lab.json(&format!("sweep {flags} --runs 10 --each runs.csv"));
         assert_eq!(lab.json("summarize runs.csv"), sweep, "{flags}");
         for (metric, expected) in expected {

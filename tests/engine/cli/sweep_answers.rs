@@ -27,7 +27,7 @@ fn every_format_has_the_times_of_the_single_runs() {
 fn an_unusable_file_is_refused() {
     let lab = Lab::new("answer-files");
     lab.write("case.gossip", "gossip 6; nodes 3");
-    lab.refuses("sweep case.gossip --answers --each case.gossip", "was not written by --each");
+    lab.refuses("sweep case.gossip --answers --each case.gossip", "would lose what it holds");
     lab.refuses("sweep --answers --each missing/answers.csv", "Cannot write");
     lab.refuses("sweep --answers --each answers.csv --shard 1/2", "--shard");
 }

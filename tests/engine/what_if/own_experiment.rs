@@ -98,11 +98,10 @@ fn a_seeds_setup_plays_that_seeds_sample() {
 
 /// 0.2.11 offered these commands for a node timeout of 5 s.
 #[test]
-fn a_stored_redis_experiment_still_draws_its_victims_for_each_seed() {
+fn a_stored_redis_experiment_keeps_its_commands_for_every_seed() {
     let stored = setup("protocol redis; nodes 6; at 3s freeze 3; at 16s thaw 3; at 26s kill 1");
     let commands = |seed| Registry::builtin().with_seed(&stored, seed).unwrap().commands;
-    assert_eq!(commands(1), stored.commands);
-    assert!((2..6).any(|seed| commands(seed) != stored.commands));
+    assert!((1..6).all(|seed| commands(seed) == stored.commands));
 }
 
 #[test]

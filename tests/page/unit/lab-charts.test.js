@@ -101,44 +101,6 @@ test('a setting applies if a command switches it on, or at only some points', as
   assert.match(await captionOf({ ...question, knob: 'stop', values: 'never, coin' }), /, k 3/);
 });
 
-/** Faults under which members are suspected, wrongly declared dead, and repaired. */
-const ROUGH_RUN = {
-  ...{ nodes: 9, seed: 1, topology: 'mesh' },
-  commands: ['1s inject 1', '2s kill 3', '3s partition 1-4 | 5-9', '25s heal', '26s restart 3', '27s inject 2'],
-};
-
-/** Returns a setting's values to try: all of a choice or a switch, and otherwise some on both sides of the default. */
-function valuesOf({ kind, choices, range }) {
-  if (kind === 'choice') return choices;
-  if (kind === 'int') return ['1', '2', '3'].filter((value) => Number(value) >= range[0]);
-  return { switch: ['false', 'true'], share: ['50%'] }[kind] ?? ['1700ms'];
-}
-
-test('a setting that the engine calls ignored changes no metric of a rough run, in any protocol', () => {
-  for (const { name: protocol, knobs } of glue.catalog().protocols.filter(({ name }) => SYSTEMS.includes(name))) {
-    const settingsOf = (some) => some.flatMap((knob) => valuesOf(knob).map((one) => ({ [knob.name]: one })));
-    const runWith = (settings) => ({ ...ROUGH_RUN, protocol, knobs: { loss: '25%', ...settings } });
-    const metricsWith = (settings) => glue.trials(runWith(settings), '60s', 1, 2);
-    const ignoredWith = (settings) => glue.ignored_settings(runWith(settings));
-    // Under these, the settings that the defaults ignore count, so that each condition is the only unmet one somewhere.
-    const wanted = { stop: 'counter', 'anti-entropy': 'true', compare: 'merkle', zones: '2', merge: 'tombstones' };
-    const using = Object.fromEntries(Object.entries(wanted).filter(([name]) => knobs.some((one) => one.name === name)));
-    const cases = [[{}, ignoredWith({})]];
-    for (const change of settingsOf(knobs)) {
-      const condition = { ...using, ...change };
-      cases.push([condition, ignoredWith(condition).filter((name) => !ignoredWith(using).includes(name))]);
-    }
-    assert.ok(cases[0][1].includes('buffer'), protocol);
-    for (const [condition, ignored] of cases.filter(([, names]) => names.length > 0)) {
-      const expected = metricsWith(condition);
-      for (const setting of settingsOf(knobs.filter(({ name }) => ignored.includes(name)))) {
-        const label = `${protocol}: ${JSON.stringify([setting, condition])}`;
-        assert.deepEqual(metricsWith({ ...condition, ...setting }), expected, label);
-      }
-    }
-  }
-});
-
 test('a setting that every run would ignore cannot be varied', async () => {
   const question = await firstQuestion('rumor', { stop: 'never' }, { knob: 'k', values: '1, 2' });
   await assert.rejects(
