@@ -8,14 +8,20 @@ const WHOLE_LOG = 1 << 16;
 const NOTABLE = ['accused', 'down', 'up', 'wrote', 'learned', 'repaired', 'takeover', 'said', 'forgot'];
 
 /**
- * Lists the messages that have delivered an update, whether or not it was new.
- * @param {Workshop} engine
+ * Returns a function that lists all messages so far that have delivered an update, whether or not it was new. It reads
+ * each line of the log once, so the run must not be before the time of the previous call.
+ * @param {Workshop} engine At time zero.
  */
-export const deliveriesOf = (engine) =>
-  engine
-    .log(0, WHOLE_LOG)
-    .filter(({ kind }) => kind === 'useful' || kind === 'redundant')
-    .map((line) => ({ from: line.peer, to: line.node, at: line.at_us }));
+export function watchDeliveries(engine) {
+  const read = linesFromStart(engine);
+  /** @type {import('./types.js').Moment['deliveries']} */
+  let deliveries = [];
+  return () => {
+    const lines = read().filter(({ kind }) => kind === 'useful' || kind === 'redundant');
+    deliveries = deliveries.concat(lines.map((line) => ({ from: line.peer, to: line.node, at: line.at_us })));
+    return deliveries;
+  };
+}
 
 /**
  * Lists the messages that have arrived after `since`, or would have if they are lost.
@@ -71,16 +77,24 @@ function watchLog(engine, { event, node, peer, belief, id }) {
 }
 
 /**
- * Returns a function that returns the lines logged since it was last called, or else since now.
+ * Returns a function that returns the lines logged since it was last called, or else all of them.
  * @param {Workshop} engine
  */
-function newLines(engine) {
+function linesFromStart(engine) {
   let next = 0;
-  const read = () => {
+  return () => {
     const lines = engine.log(next, WHOLE_LOG);
     next = (lines.at(-1)?.index ?? next - 1) + 1;
     return lines;
   };
+}
+
+/**
+ * Like `linesFromStart`, but leaves out the lines logged so far.
+ * @param {Workshop} engine
+ */
+function newLines(engine) {
+  const read = linesFromStart(engine);
   read();
   return read;
 }

@@ -6,7 +6,7 @@ import { keepRun } from '../engine/rehearsed-runs.js';
 import { sendsOf } from '../engine/tracing.js';
 import { addReported } from './custom/reported.js';
 import { noticing } from './noticing.js';
-import { deliveriesOf, eventsSince, messagesSince, watch } from './occurrences.js';
+import { eventsSince, messagesSince, watch, watchDeliveries } from './occurrences.js';
 import { waitFor } from './waits.js';
 
 /** @import { Moment, Script } from './types.js' */
@@ -32,11 +32,22 @@ export function rehearse(glue, { setup, steps, diagnose = false, keep = false, i
   const engine = new glue.Workshop(setup);
   let commands;
   try {
-    const moments = steps.map((step) => ({
-      ...perform(engine, step, diagnose),
-      ...(step.sends && { sends: sendsOf(engine, step.sends) }),
-      ...(step.watches && { noticed: noticing(glue, setup, step.watches) }),
-    }));
+    const readDeliveries = watchDeliveries(engine);
+    /** @type {ReturnType<typeof stateOf> | undefined} */
+    let state;
+    const moments = steps.map((step) => {
+      const outcome = perform(engine, step, diagnose);
+      // A step that only talks or asks ends where the previous one did.
+      if (!state || step.does?.length || step.until !== undefined) state = stateOf(engine, readDeliveries);
+      const hasMessages = state.frame.nodes <= TABLED && outcome.from < outcome.at;
+      return {
+        ...outcome,
+        ...state,
+        messages: hasMessages ? messagesSince(engine, outcome.from) : [],
+        ...(step.sends && { sends: sendsOf(engine, step.sends) }),
+        ...(step.watches && { noticed: noticing(glue, setup, step.watches) }),
+      };
+    });
     commands = moments.at(-1)?.commands;
     if (inspect) addReported(engine, moments, inspect);
     return moments;
@@ -46,7 +57,7 @@ export function rehearse(glue, { setup, steps, diagnose = false, keep = false, i
   }
 }
 
-/** @param {Workshop} engine @param {Script['steps'][number]} step @param {boolean} diagnose @returns {Moment} */
+/** @param {Workshop} engine @param {Script['steps'][number]} step @param {boolean} diagnose */
 function perform(engine, { name, does = [], until }, diagnose) {
   const from = engine.now();
   const wait = prepare(engine, until);
@@ -62,13 +73,22 @@ function perform(engine, { name, does = [], until }, diagnose) {
   const came = wait();
   engine.advance(engine.now(), Infinity); // to the end of the instant, where the page will stand
   const events = diagnose && !came ? eventsSince(engine, from) : undefined;
+  return { name, from, at: engine.now(), came, refused, events };
+}
+
+/**
+ * Returns the part of a moment that depends only on where the run stands.
+ * @param {Workshop} engine
+ * @param {ReturnType<typeof watchDeliveries>} readDeliveries
+ */
+function stateOf(engine, readDeliveries) {
   const frame = engine.frame(engine.now());
-  const [tables, deliveries] = frame.nodes <= TABLED ? [engine.tables(), deliveriesOf(engine)] : [[], []];
-  const messages = frame.nodes <= TABLED ? messagesSince(engine, from) : [];
+  const tables = frame.nodes <= TABLED ? engine.tables() : [];
+  const deliveries = frame.nodes <= TABLED && frame.updates > 0 ? readDeliveries() : [];
   const cards = frame.nodes <= MAX_CARDS ? engine.cards({ nodes: tables.map(({ node }) => node) }) : [];
   const crashes = frame.believes && frame.nodes <= MATRIX ? engine.detection().crashes : [];
   const { knobs, commands } = engine.setup();
-  return { name, from, at: engine.now(), came, refused, events, frame, tables, cards, deliveries, messages, crashes, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), knobs, commands };
+  return { frame, tables, cards, deliveries, crashes, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), knobs, commands };
 }
 
 /**
@@ -109,7 +129,7 @@ function reach(engine, wait) {
     engine.advance(start + wait.rounds * interval + wait.us, Infinity);
     return true;
   }
-  const came = () => wait(engine.frame(engine.now()), engine);
+  const came = () => wait(engine);
   const last = start + PATIENCE_ROUNDS * interval;
   let before = start;
   while (!came()) {

@@ -1,35 +1,42 @@
-/** What a step may wait for: words on the left, a question to the engine's frame on the right. */
+/** What a step may wait for: words on the left, a question to the engine on the right. */
 import { parseDuration } from '../engine/duration.js';
 import { NODE, others } from '../engine/frame.js';
 import { orphansIn } from '../engine/orphans.js';
 
-/** @import { Frame } from '../engine/types.js' */
+/** @import { Frame, Workshop } from '../engine/types.js' */
 /** @import { EventWait } from './types.js' */
-/** Whether it has come. @typedef {(frame: Frame, engine: import('../engine/types.js').Workshop) => boolean} Wait */
+/** Whether it has come. @typedef {(engine: Workshop) => boolean} Wait */
+
+/**
+ * Returns a wait that reads the frame. A frame costs far more than an event, and a wait may be asked after each.
+ * @param {(frame: Frame) => boolean} test
+ * @returns {Wait}
+ */
+const inFrame = (test) => (engine) => test(engine.frame(engine.now()));
 
 /** @type {readonly { form: RegExp, says: string, wait: (number: number, word: string) => Wait }[]} */
-const WAITS = Object.freeze([
-  { form: /^all know$/, says: 'all know', wait: () => (_, engine) => engine.ending('all') === 'all' },
+const WAITS = [
+  { form: /^all know$/, says: 'all know', wait: () => (engine) => engine.ending('all') === 'all' },
   // A step also waits for the stage, which shows a message in the instant of its arrival.
-  { form: /^quiet$/, says: 'quiet', wait: () => (frame, engine) => engine.ending('quiet') !== null && !frame.carries.includes(1) },
-  { form: /^half know$/, says: 'half know', wait: () => (frame) => frame.updates > 0 && 2 * frame.knows >= frame.up },
-  { form: /^(\d+) know$/, says: '2 know', wait: (number) => (frame) => frame.knows >= number },
-  { form: /^node (\d+) knows$/, says: 'node 3 knows', wait: (number) => (frame) => (frame.state[number - 1] & NODE.KNOWS) !== 0 },
-  { form: /^all keys are served$/, says: 'all keys are served', wait: () => (frame) => orphansIn(frame).length === 0 && frame.refusing === 0 },
+  { form: /^quiet$/, says: 'quiet', wait: () => (engine) => engine.ending('quiet') !== null && !engine.frame(engine.now()).carries.includes(1) },
+  { form: /^half know$/, says: 'half know', wait: () => inFrame((frame) => frame.updates > 0 && 2 * frame.knows >= frame.up) },
+  { form: /^(\d+) know$/, says: '2 know', wait: (number) => inFrame((frame) => frame.knows >= number) },
+  { form: /^node (\d+) knows$/, says: 'node 3 knows', wait: (number) => inFrame((frame) => (frame.state[number - 1] & NODE.KNOWS) !== 0) },
+  { form: /^all keys are served$/, says: 'all keys are served', wait: () => inFrame((frame) => orphansIn(frame).length === 0 && frame.refusing === 0) },
   {
     form: /^node (\d+) serves keys$/,
     says: 'node 3 serves keys',
-    wait: (number) => ({ range_node: nodes, range_answers: answers }) => nodes.some((node, k) => node === number && answers[k] === 1),
+    wait: (number) => inFrame(({ range_node: nodes, range_answers: answers }) => nodes.some((node, k) => node === number && answers[k] === 1)),
   },
   {
     form: /^node (\d+) counts as (alive|dead|left)$/,
     says: 'node 3 counts as dead',
     wait: (number, word) => {
       const belief = /** @type {'alive' | 'dead' | 'left'} */ (word);
-      return (frame) => frame[belief][number - 1] === others(frame, number - 1);
+      return inFrame((frame) => frame[belief][number - 1] === others(frame, number - 1));
     },
   },
-]);
+];
 
 const BELIEFS = /** @type {const} */ (['accused', 'belief']);
 /**
