@@ -1,9 +1,11 @@
-// Times What if, from a change until the new run plays and until its caption states the result.
+// Times What if, from a change until the page shows that it is measuring, the new run plays, and the caption states
+// the result.
 import { chooseSetting } from '../../tests/page/browser/what-if.js';
 import { median, quantile } from './measure.mjs';
 
-/** The budgets are for the first size. At the second, the panel must show its progress while the class waits. */
-const SIZES = [20, 100];
+/** The replay's and the caption's budgets are for the first size. At the second, the class has to wait. */
+const SIZES = [20, 150];
+const PROGRESS_BUDGET_MS = 200;
 const REPLAY_BUDGET_MS = 200;
 const CAPTION_BUDGET_MS = 1000;
 const LONG_CAPTION_BUDGET_MS = 3000;
@@ -31,7 +33,8 @@ const CHANGES = {
 
 /**
  * Runs in the page. Changes the chosen setting, and asks for the results as soon as the replay plays. Returns the
- * milliseconds until the frame after each, the intervals between frames, and the number of seeds.
+ * milliseconds until the first sign of progress and until the frame after the replay and the results, the intervals
+ * between frames, and the number of seeds.
  * @param {string[]} change
  */
 async function timeAnswer([name, value]) {
@@ -39,11 +42,12 @@ async function timeAnswer([name, value]) {
   const caption = () => find('#sentence').textContent ?? '';
   const start = performance.now();
   const frames = [start];
-  let hasProgress = false;
+  let progress = Infinity;
   const waitUntil = async (/** @type {() => unknown} */ isDone) => {
     for (let wasDone = false; !wasDone; frames.push(performance.now())) {
       wasDone = Boolean(isDone());
-      hasProgress ||= Number(find('#what-if-panel progress')?.value) > 0;
+      const hasProgress = wasDone || find('.measuring').checkVisibility();
+      if (hasProgress) progress = Math.min(progress, performance.now() - start);
       if (performance.now() - start > 300_000) throw new Error(`No result. The caption is: ${caption()}`);
       await new Promise(requestAnimationFrame);
     }
@@ -65,7 +69,7 @@ async function timeAnswer([name, value]) {
     return find('#what-if-panel[aria-busy=false] .basis') && /^(With|One run with) /.test(caption());
   });
   const seeds = Number(/\d+/.exec(find('#what-if-panel .basis').textContent ?? '')?.[0] ?? 1);
-  return { replay, result, seeds, hasProgress, intervals: frames.slice(1).map((time, i) => time - frames[i]) };
+  return { progress, replay, result, seeds, intervals: frames.slice(1).map((time, i) => time - frames[i]) };
 }
 
 /**
@@ -103,16 +107,14 @@ function summary(times, budget) {
 function print(protocol, nodes, answers) {
   const hasBudget = nodes === SIZES[0];
   const captionBudget = LONG_RUNS.includes(protocol) ? LONG_CAPTION_BUDGET_MS : CAPTION_BUDGET_MS;
-  const all = (/** @type {'replay' | 'result' | 'seeds'} */ key) => answers.map((answer) => answer[key]);
+  const all = (/** @type {'progress' | 'replay' | 'result' | 'seeds'} */ key) => answers.map((answer) => answer[key]);
+  const progress = summary(all('progress'), PROGRESS_BUDGET_MS);
   const replay = summary(all('replay'), hasBudget ? REPLAY_BUDGET_MS : Infinity);
   const caption = summary(all('result'), hasBudget ? captionBudget : Infinity);
   const intervals = answers.flatMap((answer) => answer.intervals);
   const frame = `frame interval ${quantile(intervals, 0.95).toFixed(0)} ms (95th percentile)`;
-  const isSilent = answers.some(
-    ({ result, seeds, hasProgress }) => result > captionBudget && seeds > 1 && !hasProgress,
-  );
-  console.log(`  ${protocol}, ${nodes} nodes: replay ${replay}, caption ${caption}`);
-  console.log(`    seeds ${all('seeds').join('/')}, ${frame}${isSilent ? ', NO PROGRESS SHOWN' : ''}`);
+  console.log(`  ${protocol}, ${nodes} nodes: progress ${progress}, replay ${replay}, caption ${caption}`);
+  console.log(`    seeds ${all('seeds').join('/')}, ${frame}`);
 }
 
 /**

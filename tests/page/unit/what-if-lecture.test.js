@@ -175,3 +175,33 @@ test('the workbench gets the lecturer’s run, however far a change has come', a
     await press('workbench');
   }
 });
+
+test('while the stage waits for a typical run, it counts the runs, and the bar moves with each', async (t) => {
+  await lecture(scenario('protocol swim; nodes 7'), []);
+  // Each request for runs waits until the test lets it go.
+  const held = [];
+  const ask = app.pool.ask.bind(app.pool);
+  t.mock.method(app.pool, 'ask', async (signal, name, ...args) => {
+    if (name === 'measure') await new Promise((resolve) => held.push(resolve));
+    return ask(signal, name, ...args);
+  });
+  const note = () => textOf('.measuring:not([hidden])');
+  const share = () => Number(document.querySelector('#what-if-panel progress').getAttribute('value'));
+  const finishRequest = async () => {
+    await until(() => held.length > 0);
+    held.shift()();
+    await frame(0);
+  };
+  await change('loss', '10%');
+  assert.deepEqual([note(), share()], ['Measuring the first run', 0]);
+  await finishRequest();
+  // That is one of 20 seeds with one of two values.
+  assert.deepEqual([note(), share()], ['Measuring the first run', 1 / 40]);
+  await finishRequest();
+  assert.deepEqual([note(), share()], ['Measuring: 1 of 9 runs', 2 / 40]);
+  while (!app.run.playing) await finishRequest();
+  await frame(0);
+  assert.equal(note(), undefined);
+  assert.ok(share() >= 10 / 40);
+  await press('closeWhatIf');
+});
