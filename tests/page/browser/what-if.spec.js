@@ -399,6 +399,8 @@ test('on a phone, long labels stay apart @exhaustive', async ({ browser, baseURL
   await chooseSetting(page, 'protocol');
   await field(page, 'protocol').selectOption('heartbeats');
   await expect(page.locator('#what-if .changed')).toBeVisible();
+  const answers = page.locator('#what-if .answers .segments');
+  expect(await answers.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
   await showResults(page);
   await page.locator('[data-action=resultDetails]').tap();
   await expect(page.locator('.before .value').first()).not.toBeEmpty();
