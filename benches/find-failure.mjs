@@ -31,7 +31,7 @@ for (const [expected, cluster, promise, faults] of CASES) {
   for (const seed of SEEDS) {
     const setup = glue.parse_scenario(`gossip 8; ${cluster}; nodes 8; seed ${seed}`);
     const start = performance.now();
-    const found = await findFailure(setup, { promise, faults }, { pool, workers: 1 });
+    const { found } = await findFailure(setup, { promise, faults }, { pool, workers: 1 });
     worst = Math.max(worst, performance.now() - start);
     isRight &&= (found !== null) === (expected === 'failure');
   }
