@@ -77,7 +77,7 @@ export const storyLines = {
   /**
    * @type {Record<
    *   Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut' | 'slow'>
-   *     | 'forcedFailover' | 'takeover' | 'joined',
+   *     | 'forcedFailover' | 'takeover',
    *   (action: ActionFacts) => string
    * >}
    */
@@ -97,7 +97,6 @@ export const storyLines = {
     },
     heal: (a) => (a.isPartial ? 'Restored some links' : 'Healed the network'),
     join: (a) => (a.isNew ? `Added ${named(a.nodes)}` : `Told ${target(a)} to join`),
-    joined: (a) => `${named(a.nodes, 'Node')} joined`,
     leave: (a) => `Told ${target(a)} to leave`,
     rolling: (a) => `Began a rolling restart${a.isEmpty ? ' with empty disks' : ''}`,
     failover: (a) => `Told ${target(a)} to fail over`,
@@ -105,6 +104,16 @@ export const storyLines = {
     takeover: (a) => `Told ${target(a)} to take over without a vote`,
     repair: (_action) => 'Started a repair',
     'speed-up': (a) => `Ended the slowdown of ${target(a)}`,
+  },
+  /**
+   * What real nodes reported, whoever caused it.
+   * @type {Record<'inject' | 'kill' | 'restart' | 'join', (action: ActionFacts) => string>}
+   */
+  observed: {
+    inject: (a) => `${named(a.nodes, 'Node')} wrote ${a.value || 'an update'}`,
+    kill: (a) => `${named(a.nodes, 'Node')} stopped`,
+    restart: (a) => `${named(a.nodes, 'Node')} restarted`,
+    join: (a) => `${named(a.nodes, 'Node')} joined`,
   },
   cutLink: (/** @type {string} */ link) => `Cut link ${link}`,
   restoredLink: (/** @type {string} */ link) => `Restored link ${link}`,

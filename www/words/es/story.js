@@ -108,7 +108,6 @@ export const storyLines = {
     },
     heal: (a) => (a.isPartial ? 'Algunos enlaces restablecidos' : 'Red reconectada'),
     join: (a) => (a.isNew ? done('añadido')(a) : `Entrada pedida ${place(a)}`),
-    joined: (a) => `${upper(withArticle(a.nodes))} se ${by(a.nodes.size, 'unió', 'unieron')}`,
     leave: (a) => `Salida pedida ${place(a)}`,
     rolling: (a) => `Reinicio escalonado iniciado${a.isEmpty ? ' con discos vacíos' : ''}`,
     failover: (a) => `Failover pedido ${place(a)}`,
@@ -116,6 +115,13 @@ export const storyLines = {
     takeover: (a) => `Relevo sin votación ${place(a)}`,
     repair: (_action) => 'Reparación iniciada',
     'speed-up': (a) => `Fin de la demora en ${withArticle(a.nodes)}`,
+  },
+  observed: {
+    inject: (a) =>
+      `${upper(withArticle(a.nodes))} ${by(a.nodes.size, 'escribió', 'escribieron')} ${a.value || 'una actualización'}`,
+    kill: (a) => `${upper(withArticle(a.nodes))} se ${by(a.nodes.size, 'detuvo', 'detuvieron')}`,
+    restart: (a) => `${upper(withArticle(a.nodes))} se ${by(a.nodes.size, 'reinició', 'reiniciaron')}`,
+    join: (a) => `${upper(withArticle(a.nodes))} se ${by(a.nodes.size, 'unió', 'unieron')}`,
   },
   cutLink: (link) => `Enlace ${link} cortado`,
   restoredLink: (link) => `Enlace ${link} restablecido`,
