@@ -246,6 +246,10 @@ impl protocol::Recording for Recorded {
     fn text(&self) -> String {
         self.recording.borrow().text().to_string()
     }
+
+    fn is_absent(&self, node: NodeId) -> bool {
+        self.head.absent.contains(&node)
+    }
 }
 
 impl Recorded {

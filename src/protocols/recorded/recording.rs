@@ -4,6 +4,7 @@
 //! since 1734433200000000                     the start of the recording, in microseconds since 1970
 //! message push push news                     a message kind: shape, name and label
 //! believes                                   the nodes run a failure detector
+//! absent 3 5                                 these nodes were not running at the start
 //! 1734433201200000 1 does wrote:1:1          time, node, event
 //! 1734433201300000 1 sends 2 0 24 1:1        to node 2, kind 0, 24 bytes, carrying update 1:1
 //! 1734433201300104 2 hears 1 1734433201300000 useful learned:1:1
@@ -13,7 +14,7 @@ use super::origins::MessageId;
 use crate::knob::Problem;
 use crate::protocol::{Belief, Means, NodeId, Shape, Update};
 use crate::time::Instant;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The events reported so far. New events are only appended, at times that have not been replayed yet.
@@ -36,6 +37,8 @@ pub struct Head {
     pub messages: Vec<(Shape, String, String)>,
     /// Whether the nodes run a failure detector.
     pub believes: bool,
+    /// The nodes that were not running at the start, besides those of the `absent` setting.
+    pub absent: BTreeSet<NodeId>,
 }
 
 /// A recorded event of one node.
@@ -131,6 +134,7 @@ impl Recording {
         match first {
             "since" => self.head.since = rest.trim().parse().ok()?,
             "believes" => self.head.believes = true,
+            "absent" => self.head.absent = rest.split(' ').map(number).collect::<Option<_>>()?,
             "message" => {
                 let mut words = rest.splitn(3, ' ');
                 let (shape, name) = (shape(words.next()?)?, words.next()?.to_string());

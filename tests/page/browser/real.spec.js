@@ -31,10 +31,13 @@ test('four real nodes: update, Ctrl+C and restart @real', async ({ page }) => {
   };
   const update = () => fetch(`http://localhost:${ports[0]}/update`, { method: 'POST' }).then((answer) => answer.json());
   try {
-    for (const id of [1, 2, 3, 4]) await start(id);
+    for (const id of [1, 2, 3]) await start(id);
     await page.goto(`http://localhost:${ports[0]}/`);
     await expect(page.getByText('Live', { exact: true })).toBeVisible();
     await expect(page.getByRole('heading', { level: 1 })).toContainText(patternOf(words.real.write(ANY)));
+    await start(4);
+    await expect(page.locator('.story')).toContainText('Node 4 joined');
+    await expect(page.locator('.story')).not.toContainText(/stopped|restarted/);
     expect(await update()).toEqual({ status: 'updated', new_version: 1 });
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.stop(4, 3));
@@ -78,7 +81,7 @@ test('the page shows which foreign nodes are up, and reopens its recording @real
     await once(first.stdout, 'data');
     await page.goto(`http://localhost:${ports[0]}/`);
     await expect(page.getByText('Live', { exact: true })).toBeVisible();
-    await expect(status(page)).toContainText(words.status.down(0));
+    await expect(status(page)).toContainText('4 of 4 up');
     nodes[1].kill();
     await expect(status(page)).toContainText(words.status.down(1));
     await fetch(`http://127.0.0.1:${ports[2]}/update`, { method: 'POST' });

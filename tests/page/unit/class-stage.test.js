@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { countBox, distanceTo, overlaps } from '../../../www/stage/layout/boxes.js';
+import { exerciseCaption } from '../../../www/tools/real/exercise.js';
 import { drawNames } from '../../../www/tools/real/names.js';
+import { words } from '../../../www/words/words.js';
 import { FreePlay } from '../frames/free-play.js';
 import { glue } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
@@ -15,6 +17,25 @@ test('a phone’s first start is told as a join', async () => {
   const page = await FreePlay.start(glue.parse_scenario(`${text}\n| 1200000 1 does alive:2`));
   await page.run.seek(3e6);
   assert.match(page.lines.join('\n'), /^Node 2 joined[^\n]*$/);
+});
+
+test('a phone’s crash and restart are not put down to the teacher', async () => {
+  const commands = 'at 1s kill 2; at 3s restart 2';
+  const text = `gossip 8; protocol recorded; nodes 2; ${commands}\n| since 0\n| believes\n| 0 1 does alive:2`;
+  const page = await FreePlay.start(glue.parse_scenario(text));
+  await page.run.seek(1.1e6);
+  assert.match(page.caption, /^Node 2 stopped\./);
+  await page.run.seek(3.1e6);
+  assert.match(page.caption, /^Node 2 restarted\./);
+  assert.match(page.lines.join('\n'), /^Node 2 stopped.*\nNode 2 restarted/);
+});
+
+test('the exercise neither counts a node that has not started, nor asks to restart it', async () => {
+  const lines = ['since 0', '1000000 1 does wrote:1:1', '2000000 2 does learned:1:1'];
+  const text = ['gossip 8; protocol recorded; nodes 3; set absent 1', ...lines].join('\n| ');
+  const page = await FreePlay.start(glue.parse_scenario(text));
+  await page.run.seek(3e6);
+  assert.equal(exerciseCaption(page.run.shown, page.view, String), words.real.stop(2, 2));
 });
 
 test('names cover neither the count, nor a node, nor each other', () => {

@@ -30,14 +30,30 @@ async function open(context, size) {
   return { cluster, streams, emit, greet, finish, news };
 }
 
-test('only a node whose connection has failed is shown as killed', async (context) => {
+test('a listed node that has not started is absent, and then joins', async (context) => {
+  const { emit, greet, finish, news } = await open(context, 3);
+  greet(2);
+  emit(3, 'error');
+  const { commands, knobs } = await finish();
+  assert.deepEqual([commands, knobs], [[], { absent: '1' }]);
+  greet(3);
+  emit(3, 'error');
+  greet(3);
+  assert.deepEqual(news(), ['joined 3 via 1', 'kill 3', 'restart 3']);
+});
+
+test('a node counts as running until its first connection fails, and then as absent all along', async (context) => {
   const { cluster, emit, greet, finish, news } = await open(context, 4);
   emit(2, 'error');
-  assert.deepEqual((await finish()).commands, ['0s kill 2']);
-  assert.equal(cluster.unanswered, 2);
+  const { commands, knobs, program } = await finish();
+  assert.deepEqual([commands, knobs, cluster.unanswered, cluster.isRevised], [[], {}, 2, false]);
+  assert.match(program, /^absent 2$/m);
   greet(3);
   emit(4, 'error');
-  assert.deepEqual([news(), cluster.unanswered], [['kill 4'], 0]);
+  assert.deepEqual([news(), cluster.unanswered, cluster.isRevised], [[], 0, true]);
+  assert.deepEqual([cluster.setup.knobs, cluster.isRevised], [{ absent: '1' }, false]);
+  greet(2);
+  assert.deepEqual(news(), ['joined 2 via 1']);
 });
 
 test('a cluster of more than 200 nodes is refused before it takes any sockets', async (context) => {

@@ -58,8 +58,13 @@ export class Cluster extends Recording {
   /** @type {Map<string, EventSource>} */
   #streams = new Map();
   #reconnectTimer = 0;
-  /** How many there were at the beginning. */
-  #first = 0;
+  /**
+   * The nodes that were running at the beginning. Any other is absent until it starts, because nobody saw it stop.
+   * @type {Set<number>}
+   */
+  #founders = new Set();
+  /** Whether the founders have changed since `setup` was last read. */
+  isRevised = false;
 
   /**
    * Looks for a cluster through one of its nodes.
@@ -79,11 +84,10 @@ export class Cluster extends Recording {
     const others = [...this.addresses].filter(([node]) => node !== hello.node);
     for (const [node] of others) if (!this.#polled.has(node)) this.#unanswered.add(node);
     const hellos = [hello, ...(await Promise.all(others.map(([node, at]) => this.#listen(at, PATIENCE_MS, node))))].filter((one) => one !== null);
-    this.#first = this.size;
     for (const node of this.#unanswered) this.#up.add(node);
-    const dead = Array.from({ length: this.#first }, (_, i) => i + 1).filter((node) => !this.#up.has(node));
+    this.#founders = new Set([hello.node, ...this.#up]);
     const head = [`since ${hello.at}`, ...(hello.believes ? ['believes'] : []), ...hello.messages.map(({ shape, name, label }) => `message ${shape} ${name} ${label}`)];
-    this.begin(hello.at, hello.at, [...head, ...hellos.flatMap(initialLines)], dead.length > 0 ? [`0s kill ${dead}`] : []);
+    this.begin(hello.at, hello.at, [...head, ...hellos.flatMap(initialLines)], this.#up.has(hello.node) ? [] : [`0s kill ${hello.node}`]);
     this.#reconnectTimer = setInterval(() => this.#reconnect(), RECONNECT_MS);
     return this.setup;
   }
@@ -103,7 +107,10 @@ export class Cluster extends Recording {
   }
 
   get setup() {
-    return this.scenario(this.size, this.size - this.#first);
+    this.isRevised = false;
+    const last = Math.max(...this.#founders);
+    const gaps = Array.from({ length: last }, (_, i) => i + 1).filter((node) => !this.#founders.has(node));
+    return this.scenario(this.size, this.size - last, gaps);
   }
 
   news() {
@@ -128,10 +135,19 @@ export class Cluster extends Recording {
   #setLiveness({ node, up, at }) {
     if (this.#connected.has(node)) return;
     this.#polled.add(node);
-    this.#unanswered.delete(node);
+    if (this.#unanswered.delete(node) && !up) this.#markAbsent(node);
     this.#told.delete(node);
     if (up) this.#live(node, at - 1);
     else this.#die(node);
+  }
+
+  /**
+   * Corrects the beginning for a node that counted as running only because its connection had not failed yet.
+   * @param {number} node
+   */
+  #markAbsent(node) {
+    this.#up.delete(node);
+    if (this.#founders.delete(node)) this.isRevised = true;
   }
 
   /**
@@ -165,7 +181,7 @@ export class Cluster extends Recording {
       stream.addEventListener('foreign', ({ data }) => this.#setLiveness(JSON.parse(data)));
       stream.addEventListener('error', () => {
         if (this.#connected.delete(node)) this.#die(node);
-        if (this.#unanswered.delete(expected) && !this.#told.has(expected)) this.#die(expected);
+        if (this.#unanswered.delete(expected) && !this.#told.has(expected)) this.#markAbsent(expected);
         if (node === 0) resolve(null);
       });
     });
@@ -188,13 +204,13 @@ export class Cluster extends Recording {
    * Records that a node has joined or restarted, unless it was already up.
    * @param {number} node
    * @param {number} at By the nodes' clock.
-   * @param {number} [contact] The node that it spoke to. The replay needs one, so the default is a running node, or 1.
+   * @param {number} [contact] The node that it spoke to. The replay needs one, so the default is a running node, or a founder.
    */
-  #live(node, at, contact = [...this.#up][0] ?? 1) {
+  #live(node, at, contact = [...this.#up, ...this.#founders][0]) {
     if (this.#up.has(node)) return;
     this.#up.add(node);
     if (!this.since) return;
-    const isNew = node > this.#first && !this.#joined.has(node);
+    const isNew = !this.#founders.has(node) && !this.#joined.has(node);
     if (isNew) this.#joined.add(node);
     const command = isNew ? `joined ${node} via ${contact}` : `restart ${node}`;
     this.befall(`${Math.max(0, at - this.since)}us ${command}`);

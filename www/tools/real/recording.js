@@ -36,12 +36,13 @@ export class Recording {
     this.#commands.all.push(command);
   }
 
-  /** All so far, as a run. @param {number} nodes @param {number} absent  How many of them, the last ones, came later. @returns {import('../../engine/types.js').Setup} */
-  scenario(nodes, absent) {
+  /** All so far, as a run. @param {number} nodes @param {number} absent  How many of them, the last ones, came later. @param {number[]} [gaps]  The others that came later. @returns {import('../../engine/types.js').Setup} */
+  scenario(nodes, absent, gaps = []) {
     this.news();
+    const head = gaps.length > 0 ? `absent ${gaps.join(' ')}\n` : '';
     /** @type {Record<string, string>} */
     const knobs = absent > 0 ? { absent: String(absent) } : {};
-    return { protocol: 'recorded', nodes, seed: 1, topology: 'mesh', knobs, commands: [...this.#commands.all], branches: [], program: `${this.#lines.all.join('\n')}\n` };
+    return { protocol: 'recorded', nodes, seed: 1, topology: 'mesh', knobs, commands: [...this.#commands.all], branches: [], program: `${head}${this.#lines.all.join('\n')}\n` };
   }
 
   /** What was told since this was last asked; null if nothing. @returns {News | null} */
