@@ -33,7 +33,7 @@ impl Page {
             Err(error) => return Answer::refuse(500, error),
         };
         let mut body = Vec::new();
-        for (marker, addition) in [("<html", role), ("default-src 'none';", "connect-src http:;")] {
+        for (marker, addition) in [("<html", role), ("default-src 'none';", "connect-src http: ws:;")] {
             if let Some(start) = rest.windows(marker.len()).position(|bytes| bytes == marker.as_bytes()) {
                 body.extend([rest.split_to(start + marker.len()), format!(" {addition}").into()]);
             }

@@ -1,6 +1,5 @@
 //! One participant in a class: a phone, or a node that runs in this process.
 
-use crate::http::ServerEvent;
 use gossip_workshop::host::relayed::Relayed;
 use gossip_workshop::report::Clocks;
 use serde_json::{Value, json};
@@ -8,7 +7,6 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use tokio::sync::mpsc::Sender;
-use tokio::sync::mpsc::error::TrySendError;
 
 /// The rate limit for a phone, in bytes per second, with bursts of up to `BURST` bytes. A node in a class of 30 sends a
 /// few hundred bytes per second.
@@ -22,7 +20,7 @@ const MAX_NAME_LENGTH: usize = 20;
 pub enum Transport {
     /// The participant is not connected.
     None,
-    Phone(Sender<ServerEvent>),
+    Phone(Sender<String>),
     /// The node runs in this process.
     Here(Box<Relayed>),
 }
@@ -66,9 +64,13 @@ impl Participant {
         }
     }
 
-    /// Attaches a phone's event stream. Makes the next status update go out even if unchanged, because a reloaded page
-    /// has lost the last one.
-    pub fn connect(&mut self, phone: Sender<ServerEvent>) {
+    /// Attaches a phone's socket, and closes any earlier one. Makes the next status update go out even if unchanged,
+    /// because a reloaded page has lost the last one.
+    pub fn connect(&mut self, phone: Sender<String>) {
+        // A duplicated tab has the same key. Unless one of them takes a new key, they displace each other forever.
+        if let Transport::Phone(earlier) = &self.transport {
+            let _ = earlier.try_send("replaced".into());
+        }
         self.transport = Transport::Phone(phone);
         self.last_status = Value::Null;
     }
@@ -76,7 +78,7 @@ impl Participant {
     /// Delivers a line to this participant. Drops it if the phone's queue is full or the participant is not connected.
     pub fn hear(&mut self, now: Clocks, line: &str) {
         match &mut self.transport {
-            Transport::Phone(phone) => _ = phone.try_send(ServerEvent::message(line)),
+            Transport::Phone(phone) => _ = phone.try_send(line.into()),
             // Untrusted input may make the node panic. Treat that as a crash of this node alone.
             Transport::Here(node) if self.is_up => {
                 self.is_up = catch_unwind(AssertUnwindSafe(|| node.receive(now, line))).is_ok();
@@ -121,15 +123,13 @@ impl Participant {
         }
     }
 
-    /// Sends a phone its status as the other nodes see it. If that is unchanged, sends an empty line, which detects a
-    /// disconnect.
+    /// Sends a phone its status as the other nodes see it, if that has changed. Detaches a socket that has closed.
     pub fn send_status(&mut self, believed: Value) {
         let Transport::Phone(phone) = &self.transport else { return };
-        let line = if believed == self.last_status { String::new() } else { believed.to_string() };
-        match phone.try_send(ServerEvent::message(&line)) {
-            Ok(()) => self.last_status = believed,
-            Err(TrySendError::Closed(_)) => self.transport = Transport::None,
-            Err(TrySendError::Full(_)) => {}
+        if phone.is_closed() {
+            self.transport = Transport::None;
+        } else if believed != self.last_status && phone.try_send(believed.to_string()).is_ok() {
+            self.last_status = believed;
         }
     }
 }

@@ -34,15 +34,18 @@ const MIN_LAYOUT_SIZE: usize = 8;
 const MAX_QUEUED_LINES: usize = 2_000;
 /// How often each phone is sent its status as the other nodes see it, in microseconds.
 const STATUS_INTERVAL: u64 = 300_000;
-/// The version of the event stream format. Increment it for any change that an older page would misread.
-const VERSION: u32 = 2;
+/// The version of the routes and their formats. Increment it for any change that an older page would misread.
+const VERSION: u32 = 3;
+
+/// The first message to a phone, and the lines that follow it.
+type Admission = (Value, mpsc::Receiver<String>);
 
 /// A request from the HTTP server, with the channel for its reply.
 pub enum Asked {
     /// A phone with this key joins or reconnects.
-    Join(String, IpAddr, Sender<Reply>),
-    /// The phone with this key posts lines of output from its node.
-    Said(String, String, Sender<Reply>),
+    Join(String, IpAddr, Sender<Admission>),
+    /// The phone with this key sends lines of output from its node.
+    Said(String, String, Sender<()>),
     Watch(Sender<Reply>),
     /// A command from the projector page.
     Command(String, Sender<Reply>),
@@ -125,13 +128,11 @@ impl Room {
         loop {
             match inbox.recv_timeout(self.time_until_due()) {
                 Ok(Asked::Join(key, from, reply)) => _ = reply.send(self.admit(key, from)),
-                Ok(Asked::Said(key, text, reply)) => {
-                    let index =
-                        self.participants.iter().position(|participant| participant.key == key && !key.is_empty());
-                    if let Some(index) = index {
+                Ok(Asked::Said(key, text, handled)) => {
+                    if let Some(index) = self.participants.iter().position(|participant| participant.key == key) {
                         self.said(index as u32 + 1, &text);
                     }
-                    _ = reply.send(done(index.map(|_| ()).ok_or("This phone has not joined the class.".into())));
+                    _ = handled.send(());
                 }
                 Ok(Asked::Watch(reply)) => {
                     let (projector, news) = mpsc::channel(MAX_QUEUED_LINES);
@@ -183,12 +184,11 @@ impl Room {
         }
     }
 
-    /// Gives a phone its previous slot, a new one, or, if the class is full, an abandoned one. Returns its event
-    /// stream.
-    fn admit(&mut self, key: String, from: IpAddr) -> Reply {
+    /// Gives a phone its previous slot, a new one, or, if the class is full, an abandoned one.
+    fn admit(&mut self, key: String, from: IpAddr) -> Admission {
         // The reply when the class is full. The phone shows a notice and retries.
-        let refuse = || Reply::Stream(json!({ "full": true }).to_string(), mpsc::channel(1).1);
-        let (phone, stream) = mpsc::channel(MAX_QUEUED_LINES);
+        let refuse = || (json!({ "full": true }), mpsc::channel(1).1);
+        let (phone, lines) = mpsc::channel(MAX_QUEUED_LINES);
         let own = self.participants.iter().position(|participant| participant.key == key);
         let index = match own {
             Some(index) => index,
@@ -227,7 +227,7 @@ impl Room {
             "version": VERSION, "number": number, "door": seed_node, "setup": self.setup,
             "name": self.participants[index].name, "believes": self.believes,
         });
-        Reply::Stream(hello.to_string(), stream)
+        (hello, lines)
     }
 
     /// Sends the current class size to every node.

@@ -5,10 +5,12 @@ mod body;
 mod client;
 mod events;
 mod server;
+mod socket;
 
 pub use client::Client;
 pub use events::ServerEvent;
 pub use server::serve;
+pub use socket::Socket;
 
 use hyper::body::Bytes;
 use tokio::runtime::{Builder, Handle};
@@ -35,12 +37,16 @@ pub struct Request {
     pub cookies: String,
     /// Whether the Origin header names this very server, including its port.
     pub is_from_own_page: bool,
+    /// Whether the request is a valid WebSocket handshake.
+    pub wants_socket: bool,
 }
 
 pub enum Reply {
     Answer(Answer),
     /// Server-sent events: the data of the `hello` event, and the events that follow it.
     Stream(String, Receiver<ServerEvent>),
+    /// A WebSocket, for a request that [wants one](Request::wants_socket).
+    Socket(Socket),
 }
 
 /// A response of known length.

@@ -2,7 +2,7 @@
 
 use super::body::ResponseBody;
 use super::events::{self, ServerEvent};
-use super::{Answer, HISTORY_HEADER, MAX_BODY_BYTES, Reply, Request, access};
+use super::{Answer, HISTORY_HEADER, MAX_BODY_BYTES, Reply, Request, Socket, access};
 use http_body_util::BodyExt;
 use hyper::body::{Body, Incoming};
 use hyper::http::request::Parts;
@@ -20,8 +20,9 @@ use tokio::sync::mpsc::Receiver;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 use tokio_io_timeout::TimeoutWriter;
+use tokio_tungstenite::tungstenite::handshake::server::create_response;
 
-/// The maximum number of open connections, including event streams.
+/// The maximum number of open connections, including event streams and WebSockets.
 const MAX_CONNECTIONS: usize = 512;
 /// How many connections over the limit can be getting a 503 response at once. The rest wait in the listen backlog.
 const MAX_REJECTIONS: usize = 16;
@@ -54,6 +55,12 @@ pub fn serve<F: Future<Output = Reply> + Send + 'static>(
     let server = Server { handler, allow_null_origin, max_connections, connections, large_bodies };
     runtime.spawn(Arc::new(server).accept(listener));
     Ok(())
+}
+
+/// What a connection carries after its response.
+enum Subscription {
+    Events(Receiver<ServerEvent>),
+    Socket(Socket),
 }
 
 struct Server<H> {
@@ -102,24 +109,33 @@ where
             .serve_connection(TokioIo::new(Box::pin(stream)), service);
         // Serve the request, and then take the socket back from hyper, which flushes the response first. After an
         // error, either the client is gone or hyper has already replied.
-        let Ok(mut socket) = connection.without_shutdown().await.map(|parts| parts.io.into_inner()) else { return };
-        // An event stream continues on the bare socket: hyper's buffers would take 16 kB for each watcher.
-        if let Some(events) = subscription.into_inner() {
-            let _ = events::forward(events, &mut socket).await;
+        let Ok(parts) = connection.without_shutdown().await else { return };
+        let mut socket = parts.io.into_inner();
+        // Only a WebSocket needs what is left in hyper's buffer, which would take 16 kB for each watcher.
+        let unread = Vec::from(&*parts.read_buf);
+        drop(parts.read_buf);
+        match subscription.into_inner() {
+            Some(Subscription::Events(events)) => _ = events::forward(events, &mut socket).await,
+            // Boxed, so that other connections do not reserve its memory.
+            Some(Subscription::Socket(server)) => _ = Box::pin(server.serve(&mut socket, unread)).await,
+            None => {}
         }
         let _ = socket.shutdown().await;
     }
 
-    /// Builds the response to a request. If it begins an event stream, stores the stream's receiver in `subscription`.
+    /// Builds the response to a request. If it begins an event stream or a WebSocket, stores that in `subscription`.
     async fn respond(
         &self,
         request: hyper::Request<Incoming>,
         client: IpAddr,
         deadline: Instant,
         admitted: bool,
-        subscription: &OnceLock<Receiver<ServerEvent>>,
+        subscription: &OnceLock<Subscription>,
     ) -> hyper::http::Result<Response<ResponseBody>> {
         let (head, body) = request.into_parts();
+        let request = hyper::Request::from_parts(head, ());
+        let handshake = create_response(&request).ok();
+        let (head, ()) = request.into_parts();
         let origin = header(&head, "origin");
         let allow_null_origin = self.allow_null_origin && head.method.is_safe();
         let access = access::check(header(&head, "host").unwrap_or_default(), origin, allow_null_origin);
@@ -140,7 +156,7 @@ where
                     .header("access-control-allow-headers", "content-type")
                     .body(ResponseBody::fixed(Vec::new()));
             }
-            Ok(()) => self.handle(&head, body, client, deadline).await,
+            Ok(()) => self.handle(&head, body, client, deadline, handshake.is_some()).await,
         };
         let (status, content_type, body) = match reply.unwrap_or_else(Reply::Answer) {
             Reply::Answer(answer) => {
@@ -151,17 +167,31 @@ where
             }
             Reply::Stream(hello, events) => {
                 if head.method != Method::HEAD {
-                    subscription.get_or_init(|| events);
+                    subscription.get_or_init(|| Subscription::Events(events));
                 }
                 // In HTTP/1.0 the body is not chunked, and lasts until the connection closes.
                 response = response.version(Version::HTTP_10);
                 (200, "text/event-stream", ResponseBody::starting_with(events::opening(&hello)))
             }
+            Reply::Socket(socket) => {
+                let Some(handshake) = handshake else {
+                    return response.status(500).body(ResponseBody::fixed(Vec::new()));
+                };
+                subscription.get_or_init(|| Subscription::Socket(socket));
+                return Ok(handshake.map(|()| ResponseBody::fixed(Vec::new())));
+            }
         };
         response.status(status).header("content-type", content_type).body(body)
     }
 
-    async fn handle(&self, head: &Parts, body: Incoming, client: IpAddr, deadline: Instant) -> Result<Reply, Answer> {
+    async fn handle(
+        &self,
+        head: &Parts,
+        body: Incoming,
+        client: IpAddr,
+        deadline: Instant,
+        wants_socket: bool,
+    ) -> Result<Reply, Answer> {
         let too_slow = |_| Answer::refuse(400, format!("The request timed out after {} s.", REQUEST_TIMEOUT.as_secs()));
         let (body, _permit) = timeout_at(deadline, self.read_body(body)).await.map_err(too_slow)??;
         let request = Request {
@@ -179,6 +209,7 @@ where
                 .unwrap_or_default()
                 .into(),
             is_from_own_page: access::is_same_origin(header(head, "host").unwrap_or_default(), header(head, "origin")),
+            wants_socket,
         };
         Ok((self.handler)(request, client).await)
     }

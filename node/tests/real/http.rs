@@ -140,6 +140,6 @@ fn a_copied_binary_serves_the_page() {
     let page = std::io::read_to_string(page).unwrap();
     drop(cluster);
     std::fs::remove_dir_all(folder).unwrap();
-    assert!(page.contains("<html data-node ") && page.contains("default-src 'none'; connect-src http:;"));
+    assert!(page.contains("<html data-node ") && page.contains("default-src 'none'; connect-src http: ws:;"));
     assert!(page.len() > 1_000_000 && page.trim_end().ends_with("</html>"));
 }

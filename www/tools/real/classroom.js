@@ -1,10 +1,11 @@
 /** The phones of a room, as the laptop between them tells of them: one stream of lines, with the recording so far in front. */
+import { words } from '../../words/words.js';
 import { Recording } from './recording.js';
 
 /** @typedef {{ names: Record<string, string>, size: number, phones: number, network: Record<string, string> }} Faces  Who is called how; how many the picture has room for; how many phones have come; the loss and latency in force. */
 
 /** What this page understands; the laptop says which version it speaks. */
-const VERSION = 2;
+const VERSION = 3;
 
 export class Classroom extends Recording {
   /** Nobody is asked one by one. @type {Map<number, string>} */
@@ -16,6 +17,8 @@ export class Classroom extends Recording {
   #place = '';
   /** @type {EventSource | null} */
   #stream = null;
+  /** When the stream ended, in microseconds of the recording. */
+  #lostAt = Infinity;
 
   /**
    * Looks for the class. @param {string} address @returns {Promise<import('../../engine/types.js').Setup>}
@@ -28,7 +31,10 @@ export class Classroom extends Recording {
     stream.addEventListener('message', ({ data }) => data.split('\n').forEach((/** @type {string} */ line) => this.#take(line)));
     return new Promise((resolve, reject) => {
       // A browser gives up on a stream only after a refusal. Without any response, it tries again.
-      stream.addEventListener('error', () => reject(stream.readyState === EventSource.CLOSED ? 'locked' : 'silent'));
+      stream.addEventListener('error', () => {
+        if (this.since) this.#lostAt = this.now;
+        else reject(stream.readyState === EventSource.CLOSED ? 'locked' : 'silent');
+      });
       stream.addEventListener('hello', ({ data }) => {
         const { version, at, since, links, faces, commands, program } = JSON.parse(data);
         if (version !== VERSION) return reject('version');
@@ -41,6 +47,16 @@ export class Classroom extends Recording {
     });
   }
 
+  /** Whether the relay's stream has ended. If it opens again, the page reloads. */
+  get isLost() {
+    return this.#lostAt < Infinity;
+  }
+
+  /** Without the relay, nothing is known of the nodes, so the recording ends. */
+  get now() {
+    return Math.min(super.now, this.#lostAt);
+  }
+
   get size() {
     return this.faces.size;
   }
@@ -49,10 +65,11 @@ export class Classroom extends Recording {
     return this.scenario(this.size, this.size - 1);
   }
 
-  /** Lets phones do something, or the network between them. @param {string} command  As of a simulation. @returns {Promise<boolean>} whether they can */
+  /** Lets phones do something, or the network between them. @param {string} command  As of a simulation. @returns {Promise<string>} why they cannot, or '' */
   async command(command) {
     const answer = await fetch(`${this.#place}/command`, { method: 'POST', body: command }).catch(() => null);
-    return answer?.ok ?? false;
+    if (answer?.ok) return '';
+    return answer?.status === 400 ? words.classroom.cannot : words.classroom.lost;
   }
 
   close() {

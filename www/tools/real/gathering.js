@@ -54,7 +54,8 @@ export class Gathering {
     const current = room.faces.network[knob];
     const options = values.includes(current) ? values : [...values, current];
     const set = async (/** @type {any} */ { target }) => {
-      if (!(await room.command(`set ${knob} ${target.value}`))) target.value = room.faces.network[knob];
+      const refusal = await room.command(`set ${knob} ${target.value}`);
+      if (refusal) target.value = room.faces.network[knob];
     };
     return html`<label>${label} <select @change=${set}>${options.map((value) => html`<option .selected=${value === current}>${value}</option>`)}</select></label>`;
   }

@@ -47,6 +47,7 @@ export default (app) => {
   const classroom = isServedAs('class') ? ofClass(app, watching) : null;
 
   function caption() {
+    if (watching.room?.isLost) return words.classroom.lost;
     if (watching.room) return watching.room.faces.phones === 0 ? words.classroom.scan : '';
     if (watching.unanswered > 0) return words.real.unanswered(watching.unanswered);
     return watching.isOn ? exerciseCaption(run.shown, view, (node) => watching.port(node)) : '';
@@ -67,7 +68,7 @@ export default (app) => {
         restart: instead('restart', (nodes = [firstDead()]) => strike(nodes[0])),
         cutOff: { can: () => watching.room !== null && !run.shown.cut, act: cutOffPhones },
         strike: instead('strike', strike),
-        partition: { can: (one) => watching.room !== null && (app.gate.declared('partition').can?.(one) ?? true) },
+        partition: { can: () => watching.room !== null && (Boolean(run.shown.cut) || run.shown.up > 1) },
       },
     },
     stage: { above: [(context, scene) => watching.room && drawNames(context, scene, watching.room.faces.names)] },
@@ -76,7 +77,7 @@ export default (app) => {
     tempo: () => watching.tempo,
     paint() {
       app.session.modes.set('real', watching.isOn);
-      render(watching.isOn ? html`${watching.live ? html`<p>${words.real.live}</p>` : button(app, 'live', { look: 'primary' })}` : nothing, host);
+      render(watching.isOn && !watching.room?.isLost ? html`${watching.live ? html`<p>${words.real.live}</p>` : button(app, 'live', { look: 'primary' })}` : nothing, host);
       classroom?.paint();
     },
   };
@@ -119,7 +120,7 @@ function ofClass(app, watching) {
       simulateClass: { needs: 'picture', act: () => app.fresh(SIMULATED) },
     },
     paint() {
-      host.hidden = !isOpen || !watching.room;
+      host.hidden = !isOpen || !watching.room || watching.room.isLost;
       if (watching.room) (gathering ??= new Gathering(app, host)).draw(watching.room);
     },
   };

@@ -11,36 +11,40 @@ import { words } from '../../words/words.js';
 /** What the relay says first; `believes`: whether nodes tell the living from the dead. @typedef {{ number: number, door: number, setup: Setup, name: string, believes: boolean, full?: true }} Hello */
 /** How many of the others believe what. @typedef {{ alive?: number, suspect?: number, dead?: number }} Regard */
 
-/** Who was refused asks again. */
-const AGAIN_MS = 3000;
+const RECONNECT_MS = 1000;
+/** The relay closes the socket after a longer message. */
+const MAX_MESSAGE_LENGTH = 64 << 10;
 const KEY = 'gossip-workshop.seat';
+
+const newKey = () => Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('').padEnd(16, '0');
 
 /** Says who this is, as long as the tab is open: another load of the page is the same phone. */
 function ownKey() {
-  const fresh = Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('').padEnd(16, '0');
-  const key = tabStorage.get(KEY) ?? fresh;
+  const key = tabStorage.get(KEY) ?? newKey();
   // If storage is blocked, the history entry also survives a reload.
-  return tabStorage.set(KEY, key) ? key : entryValue(KEY, fresh);
+  return tabStorage.set(KEY, key) ? key : entryValue(KEY, key);
 }
 
 export class Phone {
   #client;
   #host = el('main', { className: 'phone' });
-  #place = `${location.origin}${location.pathname.replace(/\/$/, '')}`;
+  #place = `ws://${location.host}${location.pathname.replace(/\/$/, '')}`;
   #key = ownKey();
   /** @type {Hello | null} */
   #hello = null;
   /** @type {'waits' | 'lives' | 'dead'} */
   #state = 'waits';
-  #isHeard = false;
+  /**
+   * The connection to the relay, while this phone has a slot.
+   * @type {WebSocket | null}
+   */
+  #socket = null;
   #isFull = false;
   /** @type {Regard} */
   #regard = {};
   #news = 0;
   /** Why its program ended by itself. */
   #fault = '';
-  #said = '';
-  #isSaying = false;
   #timer = 0;
 
   /** @param {EngineClient} client  With the engine opened. */
@@ -52,24 +56,39 @@ export class Phone {
   }
 
   #listen() {
-    const relay = new EventSource(`${this.#place}/hear?${this.#key}`);
-    relay.addEventListener('hello', ({ data }) => {
-      const hello = JSON.parse(data);
-      this.#isFull = Boolean(hello.full);
-      if (this.#isFull) return this.#draw();
-      this.#hello = hello;
-      this.#isHeard = true;
-      if (this.#state === 'waits') this.#start();
-      else if (this.#state === 'lives') this.#hear(['lives', 'recount']);
-      this.#draw();
+    const socket = new WebSocket(`${this.#place}/socket?${this.#key}`);
+    socket.addEventListener('message', ({ data }) => {
+      if (this.#socket) this.#hear(data.split('\n'));
+      else this.#greet(socket, JSON.parse(data));
     });
-    relay.addEventListener('message', ({ data }) => this.#hear(data.split('\n')));
-    relay.addEventListener('error', () => {
-      this.#isHeard = false;
+    socket.addEventListener('close', () => {
+      this.#socket = null;
       this.#draw();
-      // The browser tries again by itself, but not after it was refused.
-      if (relay.readyState === EventSource.CLOSED) setTimeout(() => this.#listen(), AGAIN_MS);
+      setTimeout(() => this.#listen(), RECONNECT_MS);
     });
+  }
+
+  /**
+   * Handles the relay's first message.
+   * @param {WebSocket} socket
+   * @param {Hello} hello
+   */
+  #greet(socket, hello) {
+    this.#isFull = Boolean(hello.full);
+    if (this.#isFull) return this.#draw();
+    const isNewSlot = hello.number !== this.#hello?.number;
+    this.#hello = hello;
+    this.#socket = socket;
+    if (isNewSlot) this.#start();
+    else if (this.#state === 'lives') this.#hear(['lives', 'recount']);
+    else this.#say('dies\n');
+    this.#draw();
+  }
+
+  /** Leaves the slot to a duplicate of this tab. The next connection is that of a new phone. */
+  #changeKey() {
+    this.#key = newKey();
+    tabStorage.set(KEY, this.#key);
   }
 
   #start() {
@@ -94,6 +113,7 @@ export class Phone {
       else if (line === 'die' && this.#state === 'lives') this.#die();
       else if (line === 'live' && this.#state === 'dead') this.#start();
       else if (line === 'lives') this.#say('lives\n');
+      else if (line === 'replaced') this.#changeKey();
     }
     const letters = lines.filter((line) => /^(?:\d|write|refused|recount|room)/.test(line));
     if (letters.length > 0 && this.#state === 'lives') this.#ask(this.#client.ask('hear', letters));
@@ -123,25 +143,19 @@ export class Phone {
     this.#draw();
   }
 
-  /** Whatever comes while something is on its way goes with the next. @param {string} text */
-  async #say(text) {
-    this.#said += text;
-    if (this.#isSaying) return;
-    this.#isSaying = true;
-    while (this.#said) {
-      const body = this.#said;
-      this.#said = '';
-      // What does not get through is lost, as messages are.
-      await fetch(`${this.#place}/say?${this.#key}`, { method: 'POST', body }).catch(() => {});
-    }
-    this.#isSaying = false;
+  /**
+   * Sends lines to the relay. Those that cannot be sent are lost, as messages are.
+   * @param {string} text
+   */
+  #say(text) {
+    for (const line of text.split('\n')) if (line && line.length <= MAX_MESSAGE_LENGTH) this.#socket?.send(line);
   }
 
   get #sentence() {
     const say = words.phone;
     const { alive = 0, suspect = 0, dead = 0 } = this.#regard;
     if (this.#isFull) return say.full;
-    if (!this.#isHeard || !this.#hello) return this.#hello ? say.lost : say.waits;
+    if (!this.#socket || !this.#hello) return this.#hello ? say.lost : say.waits;
     if (this.#fault) return say.failed(this.#fault);
     if (!this.#hello.believes) return this.#state === 'dead' ? say.dead : say.holds(this.#news);
     if (this.#state === 'dead') return suspect + dead === 0 ? say.unnoticed : say.noticed(suspect, dead, alive);
