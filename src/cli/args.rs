@@ -317,11 +317,12 @@ pub struct PlanArgs {
     /// all       every live node has every update
     /// quiet     no node is spreading an update, and none is in flight
     /// detected  every live node has declared every crashed node dead
+    /// failover  detected, and a replica has taken over; --cap defaults to redis's fixed time
     ///
     /// The default is quiet if there is a stop rule, and otherwise all. Protocols with a failure detector also wait
     /// for detected. redis, heartbeats, cassandra and riak run for a fixed time after the last command.
     /// A program without on_write() runs for 60s after the last command. `replay` stops where the file was saved.
-    #[arg(long, value_name = "TIME|all|quiet|detected", verbatim_doc_comment)]
+    #[arg(long, value_name = "TIME|all|quiet|detected|failover", verbatim_doc_comment)]
     pub until: Option<Until>,
     /// Time limit for a run that waits for a condition [default: 10000 rounds]
     #[arg(long, value_name = "TIME", value_parser = parse_cap)]

@@ -125,7 +125,7 @@ pub fn ending_of(outcome: &Outcome) -> &'static str {
 /// in a protocol without a failure detector gets a text that says so.
 pub fn checked_reason(registry: &Registry, setup: &Setup, until: Option<Until>, reason: &'static str) -> &'static str {
     if reason == ending(Ending::Cap)
-        && until == Some(Until::Detected)
+        && matches!(until, Some(Until::Detected | Until::Failover))
         && !registry.has_failure_detector(&setup.protocol)
     {
         return "no crash was detected, because the protocol has no failure detector (try --protocol swim)";

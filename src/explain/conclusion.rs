@@ -183,7 +183,7 @@ fn is_stuck(world: &dyn World, until: Option<Until>) -> bool {
         let updates = world.tally().order().iter().filter(is_awaited);
         goals.extend(updates.map(|update| Goal::Updates(vec![*update])));
     }
-    if matches!(until, None | Some(Until::Detected)) && world.census().is_some() {
+    if matches!(until, None | Some(Until::Detected | Until::Failover)) && world.census().is_some() {
         let crashes =
             world.tally().detection.crashes().iter().filter(|crash| crash.is_still_down && crash.all.is_none());
         goals.extend(crashes.map(|crash| Goal::Dead(vec![crash.node])));

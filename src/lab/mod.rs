@@ -36,7 +36,8 @@ pub struct Plan {
     /// for [`Until::Quiet`] if the protocol has a stop rule, or else for [`Until::All`], and in both cases also until
     /// every crash has been detected.
     pub until: Option<Until>,
-    /// The maximum simulated time, by default [`CAP_ROUNDS`] rounds. Ignored for [`Until::Time`].
+    /// The maximum simulated time, by default [`CAP_ROUNDS`] rounds. Ignored for [`Until::Time`]. For
+    /// [`Until::Failover`], the default is the protocol's horizon, where the run would end without a condition.
     pub cap: Option<Duration>,
     /// What the digest covers.
     pub digest: Digest,
@@ -53,17 +54,21 @@ pub enum Digest {
 }
 
 impl Plan {
-    /// Returns this plan with `until` defaulting to the protocol's horizon after the last command, if it has a horizon.
+    /// Returns this plan with the defaults that follow from the protocol's horizon after the last command, if any.
     pub(crate) fn of<P: Protocol>(self, settings: &Settings, commands: &[Timed]) -> Self {
         let last = commands.iter().map(|timed| timed.at).max().unwrap_or_default();
-        let horizon = || P::horizon(settings).map(|horizon| Until::Time(last + horizon));
-        Self { until: self.until.or_else(horizon), ..self }
+        let end = P::horizon(settings).map(|horizon| last + horizon);
+        match self.until {
+            None => Self { until: end.map(Until::Time), ..self },
+            Some(Until::Failover) => Self { cap: self.cap.or(end.map(|end| end.since(Instant::ZERO))), ..self },
+            Some(_) => self,
+        }
     }
 
     fn latest(&self, until: Until, round: Duration) -> Instant {
         match until {
             Until::Time(at) => at,
-            Until::All | Until::Quiet | Until::Detected => Instant::ZERO + self.cap.unwrap_or(round * CAP_ROUNDS),
+            _ => Instant::ZERO + self.cap.unwrap_or(round * CAP_ROUNDS),
         }
     }
 }

@@ -73,7 +73,7 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
     // Without an explicit end condition, a run of a protocol with a failure detector also waits until every crash is
     // detected.
     let watches = plan.until.is_none() && run.census().is_some();
-    let detects = watches || until == Until::Detected;
+    let detects = watches || matches!(until, Until::Detected | Until::Failover);
     let stays_local = plan.until.is_none() && may_miss_nodes(run);
     loop {
         let local_ending = || (stays_local && has_reached_neighbors(run)).then_some(Ending::Quiet);
@@ -115,7 +115,7 @@ struct FastPathRunner {
 impl FastPathRunner {
     fn new<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<Self> {
         let until = plan.until.unwrap_or(Until::All);
-        if cfg!(no_shortcuts) || matches!(until, Until::Quiet | Until::Detected) {
+        if cfg!(no_shortcuts) || matches!(until, Until::Quiet | Until::Detected | Until::Failover) {
             return None;
         }
         Some(Self {

@@ -27,6 +27,11 @@ impl Outage {
         self.refusing.len()
     }
 
+    /// Returns whether a replica has taken over, and all running nodes serve clients.
+    pub fn has_failed_over(&self) -> bool {
+        self.taken_over.is_some() && self.refusing.is_empty()
+    }
+
     /// Records that `node` crashed.
     pub fn crashed(&mut self, node: NodeId, now: Instant) {
         self.crash.get_or_insert(now);

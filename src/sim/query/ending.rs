@@ -21,23 +21,26 @@ pub enum Until {
     Quiet,
     /// All commands have run, and every live node considers every crashed node dead.
     Detected,
+    /// Like [`Until::Detected`], and also a replica has taken over, and every live node serves clients again.
+    Failover,
 }
 
 impl FromStr for Until {
     type Err = Problem;
 
-    /// Parses a time such as `60s`, or `all`, `quiet` or `detected`.
+    /// Parses a time such as `60s`, or `all`, `quiet`, `detected` or `failover`.
     fn from_str(text: &str) -> Result<Self, Problem> {
         match text {
             "all" => Ok(Self::All),
             "quiet" => Ok(Self::Quiet),
             "detected" => Ok(Self::Detected),
+            "failover" => Ok(Self::Failover),
             _ => {
                 let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
                 time.map(|time| Self::Time(Instant::ZERO + time)).ok_or_else(|| {
-                    let hint =
-                        nearest(text, ["all", "quiet", "detected"]).map(|near| format!(" Did you mean “{near}”?"));
-                    let expected = "Expected all, quiet, detected or a time such as 60s (up to 100 years)";
+                    let hint = nearest(text, ["all", "quiet", "detected", "failover"])
+                        .map(|near| format!(" Did you mean “{near}”?"));
+                    let expected = "Expected all, quiet, detected, failover or a time such as 60s (up to 100 years)";
                     Problem::new("until", format!("{expected}, not “{text}”.{}", hint.unwrap_or_default()))
                 })
             }
@@ -66,7 +69,8 @@ pub enum Ending {
 pub fn ending<P: Protocol, O: Observer>(run: &Simulation<P, O>, until: Until) -> Option<Ending> {
     match until {
         Until::Time(_) => None,
-        Until::Detected => {
+        Until::Failover if !run.tally().outage.has_failed_over() => None,
+        Until::Detected | Until::Failover => {
             let detection = &run.tally().detection;
             let has_unwatched = || detection.crashes().iter().any(|crash| detection.is_unwatched(crash.node));
             (detection.all_noticed() && !has_unwatched()).then_some(Ending::Detected)

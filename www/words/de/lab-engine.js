@@ -102,8 +102,8 @@ export default {
     'Ungültiger Befehl „#“: Werte dürfen keine Anführungszeichen, Semikolons oder Rauten enthalten.',
   'Invalid command “#”. Usage: “#”.': 'Ungültiger Befehl „#“. Syntax: „#“.',
   'There is no command “#”. Available commands: #.': 'Den Befehl „#“ gibt es nicht. Verfügbar sind: #.',
-  'Expected all, quiet, detected or a time such as 60s (up to 100 years), not “#”.':
-    'Erwartet wird all, quiet, detected oder eine Zeit wie 60s (bis 100 Jahre), nicht „#“.',
+  'Expected all, quiet, detected, failover or a time such as 60s (up to 100 years), not “#”.':
+    'Erwartet wird all, quiet, detected, failover oder eine Zeit wie 60s (bis 100 Jahre), nicht „#“.',
   'With these settings, one run takes over a million events. Use longer intervals or shorter timeouts.':
     'Mit diesen Einstellungen braucht ein Lauf über eine Million Ereignisse. Wähle längere Intervalle oder kürzere Timeouts.',
   'Faults hit only a minority, so the search needs at least 3 nodes.':

@@ -102,8 +102,8 @@ export default {
     'Comando no válido «#»: los valores no pueden contener comillas, punto y coma ni almohadillas.',
   'Invalid command “#”. Usage: “#”.': 'Comando no válido «#». Uso: «#».',
   'There is no command “#”. Available commands: #.': 'No existe el comando «#». Comandos disponibles: #.',
-  'Expected all, quiet, detected or a time such as 60s (up to 100 years), not “#”.':
-    'Se esperaba all, quiet, detected o un tiempo como 60s (hasta 100 años), no «#».',
+  'Expected all, quiet, detected, failover or a time such as 60s (up to 100 years), not “#”.':
+    'Se esperaba all, quiet, detected, failover o un tiempo como 60s (hasta 100 años), no «#».',
   'With these settings, one run takes over a million events. Use longer intervals or shorter timeouts.':
     'Con estos ajustes, una ejecución supera el millón de eventos. Usa intervalos más largos o plazos más cortos.',
   'Faults hit only a minority, so the search needs at least 3 nodes.':
