@@ -25,5 +25,5 @@ pub use config::{Basis, Config, Refusal};
 pub use extract::{File, MAX_INPUT_BYTES, Tool};
 pub use question::{Change, NETWORK_PROFILES, NetworkProfile, Question};
 pub use schema::{Dependency, Ring, Source};
-pub use search::{Advice, Answer, Conclusions, Event, Found, MEASURES, Search, Stage};
-pub use study::{Figures, Findings, STUDY_METRICS, Study};
+pub use search::{Advice, Answer, Conclusions, Event, STUDY_METRICS, Search, Stage};
+pub use study::{Figures, Findings, Study};

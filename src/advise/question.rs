@@ -1,5 +1,6 @@
 //! Builds the simulation runs for a cluster, and lists the setting changes to try.
 
+use super::messages;
 use super::products::Role;
 use super::reading::{Reading, within};
 use crate::knob::{Kind, Value};
@@ -72,7 +73,7 @@ const LATE: Duration = Duration::from_millis(20_370);
 pub const IDLE: Duration = Duration::from_secs(60);
 
 impl Question<'_> {
-    /// Returns the setup of a run in which a member crashes. The run may end once all members have detected the crash.
+    /// Returns the setup of a run in which a member crashes.
     pub fn crash(&self, change: Option<&Change>) -> Setup {
         self.setup(change, with_update(vec![self.kill()]))
     }
@@ -103,6 +104,21 @@ impl Question<'_> {
     /// Returns whether the protocol has a graceful `leave` command.
     pub fn can_leave(&self) -> bool {
         self.entry().info.deeds.iter().any(|deed| deed.name == "leave")
+    }
+
+    /// Returns whether a replica should take over from a crashed member.
+    pub(super) fn expects_failover(&self) -> bool {
+        self.reading.product.protocol == "redis" && self.failover_obstacle().is_none()
+    }
+
+    /// Returns the reason why the configuration rules out a failover, if the product has one.
+    pub(super) fn failover_obstacle(&self) -> Option<&'static str> {
+        let knobs = self.reading.all_knobs(self.members);
+        let is = |knob: &str, value: &str| knobs.get(knob).is_some_and(|set| set == value);
+        if is("no-failover", "true") {
+            return Some(messages::FAILOVER_DISABLED);
+        }
+        (is("replicas", "0") || is("masters", &self.members.to_string())).then_some(messages::NO_REPLICAS)
     }
 
     fn entry(&self) -> &'static registry::Entry {

@@ -7,7 +7,7 @@ use super::question::{Change, IDLE, Question};
 use crate::lab::summary::Summary;
 use crate::settings::Setup;
 use crate::time::Duration;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 /// The default number of crash runs for the unchanged configuration.
 const CRASHES: usize = 200;
@@ -35,18 +35,24 @@ const FLAPPING: f64 = 0.2;
 /// A change counts as reducing false positives if it cuts their rate to at most this fraction.
 const MAX_FALSE_POSITIVE_RATIO: f64 = 0.5;
 
-/// The metrics to read from each run, which are the columns of [`Found`].
-pub const MEASURES: [&str; 4] = ["detect_all", "bytes_rate", "false_verdicts", "delay_last"];
+/// The metrics to read from each run.
+pub const STUDY_METRICS: [&str; 5] = ["detect_all", "bytes_rate", "false_verdicts", "delay_last", "takeover"];
+const DETECT_ALL: usize = 0;
+const BYTES_RATE: usize = 1;
+const FALSE_VERDICTS: usize = 2;
+const DELAY_LAST: usize = 3;
+pub(super) const TAKEOVER: usize = 4;
 
-/// One run's [`MEASURES`], with NaN for a missing value.
-type Row = [f64; MEASURES.len()];
+/// One run's [`STUDY_METRICS`], as a sweep ranks them: infinite if an outcome was due and did not come, and NaN if the
+/// metric does not apply.
+pub(super) type Row = [f64; STUDY_METRICS.len()];
 
 /// The scenario that a run simulates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterEvent"))]
 #[serde(rename_all = "lowercase")]
 pub enum Event {
-    /// A member crashes. The run ends when all members have detected the crash.
+    /// A member crashes. The run ends when all members have detected the crash, and any failover is complete.
     Crash,
     /// A member crashes. The run ends after 90% of the unchanged configuration's median detection time.
     Trial,
@@ -75,17 +81,13 @@ pub struct Stage {
     pub runs: u32,
 }
 
-/// One variant's results so far. For each scenario, there is one row of [`MEASURES`] per run, in seed order.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
-#[allow(missing_docs)]
-#[doc(alias = "results")]
-pub struct Found {
-    pub crash: Vec<Row>,
-    pub trial: Vec<Row>,
-    #[serde(rename = "calm")]
-    pub idle: Vec<Row>,
-    pub pause: Vec<Row>,
+/// One variant's results so far. For each scenario, there is one row per run, in seed order.
+#[derive(Clone, Debug, Default)]
+struct Found {
+    crash: Vec<Row>,
+    trial: Vec<Row>,
+    idle: Vec<Row>,
+    pause: Vec<Row>,
 }
 
 /// Summary statistics for one configuration, named after the lab's metrics.
@@ -143,7 +145,7 @@ pub struct Search<'a> {
 
 impl Found {
     /// Returns the result rows for the scenario `event`.
-    pub fn runs(&mut self, event: Event) -> &mut Vec<Row> {
+    fn runs(&mut self, event: Event) -> &mut Vec<Row> {
         match event {
             Event::Crash => &mut self.crash,
             Event::Trial => &mut self.trial,
@@ -153,16 +155,13 @@ impl Found {
     }
 
     fn answer(&self) -> Answer {
-        let summary = |rows: &[Row], column: usize| {
-            Summary::of(rows.iter().map(|row| row[column]).filter(|value| !value.is_nan()).collect())
-        };
-        let false_positives = self.pause.iter().filter(|row| row[2] > 0.0).count();
+        let false_positives = self.pause.iter().filter(|row| row[FALSE_VERDICTS] > 0.0).count();
         Answer {
-            detect_all: summary(&self.crash, 0),
-            bytes_rate: summary(&self.idle, 1),
-            false_verdicts: summary(&self.pause, 2),
+            detect_all: summary(&self.crash, DETECT_ALL),
+            bytes_rate: summary(&self.idle, BYTES_RATE),
+            false_verdicts: summary(&self.pause, FALSE_VERDICTS),
             false_positive_rate: (!self.pause.is_empty()).then(|| false_positives as f64 / self.pause.len() as f64),
-            delay_last: summary(&self.crash, 3),
+            delay_last: summary(&self.crash, DELAY_LAST),
         }
     }
 }
@@ -172,18 +171,21 @@ fn scaled_runs(runs: usize, members: u32) -> usize {
     (runs * MANY_MEMBERS / MANY_MEMBERS.max(members as usize)).max(MIN_RUNS)
 }
 
-/// Returns the median detection time in seconds. A run without full detection counts as infinite.
+/// Summarizes one metric as a sweep does. Returns `None` if no run has a value for it.
+pub(super) fn summary(rows: &[Row], column: usize) -> Option<Summary> {
+    Summary::of(rows.iter().map(|row| row[column]).collect()).filter(|summary| summary.count > 0)
+}
+
+/// Returns the median detection time in seconds, which is infinite unless most runs had one.
 fn median_detection(rows: &[Row]) -> f64 {
-    let mut times: Vec<f64> = rows.iter().map(|row| if row[0].is_nan() { f64::INFINITY } else { row[0] }).collect();
-    times.sort_by(f64::total_cmp);
-    times.get(times.len() / 2).copied().unwrap_or(f64::INFINITY)
+    summary(rows, DETECT_ALL).map_or(f64::INFINITY, |times| times.p50)
 }
 
 impl<'a> Search<'a> {
-    /// Starts or resumes a search from the results in `found`. The unchanged configuration gets `crashes` crash runs.
-    pub fn new(question: &'a Question<'a>, crashes: u32, mut found: Vec<Found>) -> Self {
+    /// Starts a search in which the unchanged configuration gets `crashes` crash runs.
+    pub fn new(question: &'a Question<'a>, crashes: u32) -> Self {
         let changes = question.changes();
-        found.resize(1 + changes.len(), Found::default());
+        let found = vec![Found::default(); 1 + changes.len()];
         Self { question, changes, crashes: crashes as usize, found }
     }
 
@@ -198,9 +200,16 @@ impl<'a> Search<'a> {
         scaled_runs(CRASHES, members) as u32
     }
 
-    /// Records a variant's results for one stage. `rows` must be in seed order.
-    pub fn take(&mut self, event: Event, variant: usize, rows: impl IntoIterator<Item = Row>) {
-        self.found[variant].runs(event).extend(rows);
+    /// Records a variant's next run. Ignores an unknown variant.
+    pub fn record(&mut self, event: Event, variant: usize, row: Row) {
+        if let Some(found) = self.found.get_mut(variant) {
+            found.runs(event).push(row);
+        }
+    }
+
+    /// Returns the crash runs of a variant.
+    pub(super) fn crashes(&self, variant: usize) -> &[Row] {
+        &self.found[variant].crash
     }
 
     /// Returns the next runs to execute, or `None` when the search is complete.
@@ -289,8 +298,10 @@ impl<'a> Search<'a> {
         self.require_runs(Event::Pause, variants.to_vec(), TRIALS)?;
         let some: Vec<usize> = variants.iter().copied().filter(spares).collect();
         self.require_runs(Event::Pause, some.clone(), PAUSES)?;
-        let some: Vec<usize> = some.into_iter().filter(spares).collect();
+        let mut some: Vec<usize> = some.into_iter().filter(spares).collect();
         self.require_runs(Event::Crash, some.clone(), CONFIRMATION_RUNS)?;
+        // A detector that misses real crashes is no remedy.
+        some.retain(|variant| median_detection(self.crashes(*variant)).is_finite());
         let cost =
             |variant: &usize| (self.false_positive_rate(*variant), median_detection(&self.found[*variant].crash));
         Ok(some.into_iter().min_by(|one, other| cost(one).partial_cmp(&cost(other)).expect("both are numbers")))
@@ -322,6 +333,7 @@ impl<'a> Search<'a> {
             Event::Crash | Event::Trial => self.question.crash(change(variant)),
         };
         let until = match event {
+            Event::Crash if self.question.expects_failover() => "failover".to_string(),
             Event::Crash => "detected".to_string(),
             Event::Trial => {
                 let limit = (1e6 * MAX_TIME_RATIO * median_detection(&self.found[0].crash)).min(3_600e6);
@@ -347,12 +359,12 @@ mod tests {
         let reading = read(text, Some(product)).unwrap();
         let question =
             Question { reading: &reading, members: 100, place: &NETWORK_PROFILES[0], pause: Duration::from_secs(1) };
-        let mut search = Search::new(&question, 50, Vec::new());
+        let mut search = Search::new(&question, 50);
         while let Some(stage) = search.next() {
             for variant in stage.variants {
                 let (time, verdicts) = runs(variant.checked_sub(1).map(|place| &search.changes[place]));
-                let row = [time, 100.0, if stage.event == Event::Pause { verdicts } else { 0.0 }, 0.5];
-                search.take(stage.event, variant, vec![row; stage.runs as usize]);
+                let row = [time, 100.0, if stage.event == Event::Pause { verdicts } else { 0.0 }, 0.5, f64::NAN];
+                (0..stage.runs).for_each(|_| search.record(stage.event, variant, row));
             }
         }
         assert_eq!(search.conclusions().answer.detect_all.unwrap().count, 50);
@@ -381,6 +393,12 @@ mod tests {
             _ => (10.0, 1.0),
         };
         assert_eq!(conclude("", "consul", runs).unwrap().value, "8");
+    }
+
+    #[test]
+    fn a_change_that_never_detects_a_crash_is_not_advised() {
+        let runs = |change: Option<&Change>| if change.is_some() { (f64::INFINITY, 0.0) } else { (10.0, 1.0) };
+        assert_eq!(conclude("", "consul", runs), None);
     }
 
     #[test]

@@ -80,18 +80,13 @@ fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut
     // Use the default time limit, as the page and the printed command do.
     let plan =
         Plan { until: Some(until.parse().map_err(|problem| vec![problem])?), cap: None, digest: Digest::Counters };
-    let (found, _) = outcomes(
-        &Registry::builtin(),
-        &cells,
-        &(u64::from(first)..u64::from(first + runs)),
-        Shard::WHOLE,
-        plan,
-        None,
-        None,
-    )?;
-    for (variant, outcomes) in variants.into_iter().zip(&found) {
-        for SeedResult { outcome, .. } in outcomes {
-            study.record(event, variant, &columns.map(|column| outcome.values[column].unwrap_or(f64::NAN)));
+    let (registry, seeds) = (Registry::builtin(), u64::from(first)..u64::from(first + runs));
+    let (found, _) = outcomes(&registry, &cells, &seeds, Shard::WHOLE, plan, None, None)?;
+    for ((variant, cell), outcomes) in variants.into_iter().zip(&cells).zip(&found) {
+        let mut ranking = registry.ranking(&cell.setup);
+        for SeedResult { seed, outcome } in outcomes {
+            let values = ranking.rank(*seed, &outcome.values);
+            study.record(event, variant, &columns.map(|column| values[column]));
         }
     }
     Ok(limits::count(&found))

@@ -73,10 +73,9 @@ impl Report<'_> {
             lines.push("\nThe ring ignores memberlist's own failure detector, which works as follows.".to_string());
         }
         let replica = if *assumes_replica { "if the primary has a replica, it" } else { "a replica" };
-        lines
-            .extend(takeover.map(|times| format!("Failover: {replica} takes over after {}.", spread(times, *crashes))));
+        lines.extend(takeover.map(|times| format!("Failover: {replica} takes over {}.", when(times))));
         lines.push(match answer.detect_all {
-            Some(times) => format!("All {nodes} members detect a crash after {}.", spread(times, *crashes)),
+            Some(times) => format!("All {nodes} members detect a crash {}.", when(times)),
             None => format!("In {crashes} runs, no crash was detected by all {nodes} members."),
         });
         lines.extend(answer.delay_last.map(|delay| {
@@ -96,10 +95,12 @@ impl Report<'_> {
             let reason = if fixed.is_some() { ": the timing is hard-coded" } else { " without more false positives" };
             return format!("No tested {} setting makes detection 10% faster{reason}.", self.label);
         };
-        let effect = match (takeover, answer.detect_all) {
-            (Some(times), _) => format!("a replica would take over after {} s", number(times.p50)),
-            (None, Some(times)) => format!("all members would detect a crash after {} s", number(times.p50)),
-            (None, None) => "a crash would go undetected".to_string(),
+        let effect = match takeover {
+            Some(times) if times.p50.is_finite() => format!("a replica would take over after {} s", number(times.p50)),
+            _ => {
+                let times = answer.detect_all.expect("a change is advised only if it detects crashes");
+                format!("all members would detect a crash after {} s", number(times.p50))
+            }
         };
         let pause_note =
             spares.then(|| format!(" A paused member would be declared dead in {}.", false_positives(answer)));
@@ -158,10 +159,19 @@ fn ring_health(Ring { component, heartbeat_timeout, heartbeat_period, earliest, 
     )
 }
 
-fn spread(times: Summary, runs: usize) -> String {
-    let [low, median, high] = [times.p5, times.p50, times.p95].map(number);
-    let late = (times.count < runs).then(|| format!("; {} more runs ended before it happened", runs - times.count));
-    format!("{median} s ({low} to {high} s in 90% of {} runs{})", times.count, late.unwrap_or_default())
+/// Says how soon something happens. A run in which it never does counts as the slowest.
+fn when(times: Summary) -> String {
+    let runs = times.count + times.unfinished;
+    if times.p50.is_infinite() {
+        return format!("in only {} of {runs} runs, and never in the others", times.count);
+    }
+    let range = if times.p95.is_finite() {
+        format!("{} to {} s in 90% of {runs} runs", number(times.p5), number(times.p95))
+    } else {
+        format!("the median of {runs} runs")
+    };
+    let never = (times.unfinished > 0).then(|| format!("; never in {} of them", times.unfinished));
+    format!("after {} s ({range}{})", number(times.p50), never.unwrap_or_default())
 }
 
 fn bytes(answer: &Answer) -> f64 {

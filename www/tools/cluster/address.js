@@ -8,7 +8,7 @@
 export const USUAL = Object.freeze({ text: '', product: '', nodes: 100, place: 'rack', pause: '1s' });
 
 /** Raised whenever a correction changes the answers. Links without it are of revision 1. */
-export const MODEL_REVISION = 5;
+export const MODEL_REVISION = 6;
 export const MIN_NODES = 2;
 export const MAX_NODES = 10_000;
 

@@ -19,6 +19,16 @@ const [LETTER, LINE] = [14, 30];
 /** @param {number[]} times  In order. @param {number} share */
 const quantile = (times, share) => times[Math.min(times.length - 1, Math.floor(share * times.length))];
 
+/**
+ * Returns the time of each dot. Runs that never finished rank last, and get none.
+ * @param {Row} row
+ */
+const dotTimes = ({ times }) =>
+  Array.from({ length: DOTS }, (_, i) => quantile(times, (i + 0.5) / DOTS)).filter(Number.isFinite);
+
+/** @param {Row} row */
+export const hasDots = (row) => dotTimes(row).length > 0;
+
 /** A round number of seconds, about so many of which make the longest. @param {number} longest @param {number} many */
 function tick(longest, many) {
   const rough = longest / many;
@@ -27,12 +37,12 @@ function tick(longest, many) {
 }
 
 /** Where each dot of a row lies, in piles; `y` is its height over the line. @param {Row} row @param {(seconds: number) => number} x @param {number} radius */
-function pile({ times }, x, radius) {
+function pile(row, x, radius) {
   const step = 2 * radius + 4;
   /** @type {Map<number, number>} */
   const heights = new Map();
-  return Array.from({ length: DOTS }, (_, i) => {
-    const column = Math.round(x(quantile(times, (i + 0.5) / DOTS)) / step);
+  return dotTimes(row).map((time) => {
+    const column = Math.round(x(time) / step);
     const height = heights.get(column) ?? 0;
     heights.set(column, height + 1);
     return { x: column * step, y: radius + 6 + height * step };
@@ -42,7 +52,7 @@ function pile({ times }, x, radius) {
 /** @param {Row} row @param {{ x: number, y: number }[]} piled @param {{ line: number, width: number, radius: number, names: { x: number, y: number, half: number }[] }} sizes */
 function drawn({ label, hollow }, piled, { line, width, radius, names }) {
   const places = piled.map(({ x, y }) => ({ x, y: line - y }));
-  const middle = places[DOTS / 2].x;
+  const middle = places[Math.floor(places.length / 2)].x;
   const half = Math.min(width, LETTER * label.length) / 2;
   const name = { x: Math.min(width - half, Math.max(half, middle)), y: Math.min(...places.map(({ y }) => y)) - 26, half };
   // Two that take about as long have their names above each other.
@@ -52,9 +62,9 @@ function drawn({ label, hollow }, piled, { line, width, radius, names }) {
     <text class="row" x=${name.x} y=${name.y} textLength=${LETTER * label.length > width ? width : nothing} lengthAdjust="spacingAndGlyphs">${label}</text>`;
 }
 
-/** @param {Row[]} rows  Each with times. */
+/** @param {Row[]} rows  Each with dots. */
 export function dots(rows) {
-  const longest = Math.max(...rows.map(({ times }) => quantile(times, 0.99))) * 1.12;
+  const longest = Math.max(...rows.map(({ times }) => quantile(times.filter(Number.isFinite), 0.99))) * 1.12;
   const width = isUpright() ? NARROW : WIDE;
   const step = tick(longest, width / 110);
   const x = (/** @type {number} */ seconds) => 20 + ((width - 80) * seconds) / longest;

@@ -1,7 +1,7 @@
 /** The answer: its headline, the advice, and the figures side by side. */
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { count, decimal, translated, words } from '../../words/words.js';
-import { dots } from './dots.js';
+import { dots, hasDots } from './dots.js';
 
 /** @import { ClusterAnswer as Answer, ClusterStep, Summary } from '../../engine/types.js' */
 /** @import { Asking } from './answer.js' */
@@ -42,9 +42,11 @@ function sentences({ step, asked }) {
   const say = words.mine;
   const { answer } = step.told;
   const { ring, takeover, detect_all: known, crashes } = answer;
+  const runs = (/** @type {Summary} */ times) => count(times.count + times.unfinished);
+  // A run in which it never happens counts as the slowest, so a percentile can be infinite.
   const spread = (/** @type {Summary} */ times) => [
-    times.count > 1 ? say.spread(short(times.p5), short(times.p95), count(times.count)) : '',
-    times.count < crashes ? say.unfinished(count(crashes - times.count)) : '',
+    times.count > 1 && times.p95 < Infinity ? say.spread(short(times.p5), short(times.p95), runs(times)) : '',
+    times.unfinished > 0 && times.p50 < Infinity ? say.unfinished(count(times.unfinished), runs(times)) : '',
   ];
   const said = [];
   if (ring) {
@@ -53,8 +55,10 @@ function sentences({ step, asked }) {
   }
   if (answer.no_takeover) said.push(say.noTakeover, translated(answer.no_takeover));
   const failover = answer.assumes_replica ? say.takeoverIfReplica : say.takeover;
-  if (takeover) said.push(failover(short(takeover.p50)), ...spread(takeover));
-  if (known) said.push(say.all(count(asked.nodes), short(known.p50)), ...(takeover ? [] : spread(known)));
+  if (takeover?.p50 === Infinity) said.push(say.rareTakeover(count(takeover.count), runs(takeover)));
+  else if (takeover) said.push(failover(short(takeover.p50)), ...spread(takeover));
+  if (known?.p50 === Infinity) said.push(say.rareAll(count(asked.nodes), count(known.count), runs(known)));
+  else if (known) said.push(say.all(count(asked.nodes), short(known.p50)), ...(takeover ? [] : spread(known)));
   else said.push(crashes > 0 ? say.never(count(asked.nodes)) : say.working);
   if (answer.bytes_rate) said.push(say.sends(traffic(answer)));
   if (answer.delay_last) said.push(say.update(short(answer.delay_last.p50)));
@@ -68,7 +72,7 @@ function adviceView({ told: { answer, advice, fixed }, next, label }) {
   if (answer.ring) return html`<strong>${say.matters(answer.ring.key)}</strong> ${say.ringAdvice}`;
   if (next) return answer.crashes > 0 ? say.trying : nothing;
   if (!advice) return html`<strong>${fixed ? say.hardCoded(label) : say.none}</strong>`;
-  const metric = advice.takeover && answer.takeover ? 'takeover' : 'detect_all';
+  const metric = [advice, answer].every(({ takeover }) => Number.isFinite(takeover?.p50)) ? 'takeover' : 'detect_all';
   const [then, now] = [advice, answer].map((figures) => short(figures[metric]?.p50 ?? Infinity));
   return html`<strong>${say.matters(advice.key)}</strong>
     ${unbroken(say.would(advice.written, then, now, traffic(advice)))}
@@ -98,8 +102,11 @@ function rowsOf(asking, kept) {
  */
 function tableView(rows, pause) {
   const say = words.mine;
-  const time = (/** @type {Summary | null} */ times) =>
-    times && html`${short(times.p50)} s <small>${short(times.p5)}–${short(times.p95)}</small>`;
+  const bound = (/** @type {number} */ seconds) => (seconds < Infinity ? short(seconds) : say.neverCell);
+  const time = (/** @type {Summary | null} */ times) => {
+    if (times?.p50 === Infinity) return say.neverCell;
+    return times && html`${short(times.p50)} s <small>${short(times.p5)}–${bound(times.p95)}</small>`;
+  };
   /** @type {[unknown, (answer: Answer) => unknown][]} */
   const all = [
     [say.ringColumn, ({ ring }) => ring && `${short(ring.earliest)}–${short(ring.heartbeat_timeout)} s`],
@@ -128,7 +135,7 @@ export function resultView(asking, kept) {
   if (limited > 0) details.push(words.notice.limitedRuns(limited));
   const rows = rowsOf(asking, kept);
   // A plot of memberlist's times would distract from the ring's.
-  const plotted = told.answer.ring ? [] : rows.filter(({ times }) => times.length > 0);
+  const plotted = told.answer.ring ? [] : rows.filter(hasDots);
   return html`<p class="first">${headline}</p><p class="then">${details.join(' ')}</p>
     <p class="advice">${adviceView(asking.step)}</p>
     <p class="basis hint">${[basis.validation, ...basis.notes].map((note) => translated(note)).join(' ')}</p>

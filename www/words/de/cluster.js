@@ -68,7 +68,12 @@ export default {
   /** @type {Phrase} */
   spread: (low, high, runs) => `In 90 % von ${runs} Läufen dauerte es ${low} bis ${high} s.`,
   /** @type {Phrase} */
-  unfinished: (runs) => `Läufe, die vorher endeten: ${runs}.`,
+  unfinished: (some, all) => `In ${some} von ${all} Läufen geschah es nie.`,
+  /** @type {Phrase} */
+  rareTakeover: (some, all) => `Ein Replikat übernimmt nur nach ${some} von ${all} Abstürzen.`,
+  /** @type {Phrase} */
+  rareAll: (nodes, some, all) => `Nur ${some} von ${all} Abstürzen werden von allen ${nodes} Mitgliedern erkannt.`,
+  neverCell: 'nie',
   /** @type {Phrase} */
   sends: (bytes) => `Im Leerlauf sendet jedes Mitglied ${bytes} B/s Gossip.`,
   /** @type {Phrase} */

@@ -68,7 +68,12 @@ export default {
   /** @type {Phrase} */
   spread: (low, high, runs) => `In 90% of ${runs} runs, it took ${low} to ${high} s.`,
   /** @type {Phrase} */
-  unfinished: (runs) => `Runs that ended before it happened: ${runs}.`,
+  unfinished: (some, all) => `In ${some} of ${all} runs, it never happened.`,
+  /** @type {Phrase} */
+  rareTakeover: (some, all) => `A replica takes over after only ${some} of ${all} crashes.`,
+  /** @type {Phrase} */
+  rareAll: (nodes, some, all) => `All ${nodes} members detect only ${some} of ${all} crashes.`,
+  neverCell: 'never',
   /** @type {Phrase} */
   sends: (bytes) => `Each idle member sends ${bytes} B/s of gossip.`,
   /** @type {Phrase} */

@@ -68,7 +68,12 @@ export default {
   /** @type {Phrase} */
   spread: (low, high, runs) => `En el 90 % de ${runs} ejecuciones tardó de ${low} a ${high} s.`,
   /** @type {Phrase} */
-  unfinished: (runs) => `Ejecuciones que terminaron antes: ${runs}.`,
+  unfinished: (some, all) => `En ${some} de ${all} ejecuciones no ocurrió nunca.`,
+  /** @type {Phrase} */
+  rareTakeover: (some, all) => `Una réplica toma el relevo solo tras ${some} de ${all} caídas.`,
+  /** @type {Phrase} */
+  rareAll: (nodes, some, all) => `Los ${nodes} miembros detectan solo ${some} de ${all} caídas.`,
+  neverCell: 'nunca',
   /** @type {Phrase} */
   sends: (bytes) => `En reposo, cada miembro envía ${bytes} B/s de gossip.`,
   /** @type {Phrase} */
