@@ -1,9 +1,9 @@
 //! Reads configuration files in three stages (parse, extract, schema), and returns a [`Config`] or a [`Refusal`].
 
-use super::extract::{Entry, File, Input, JSON_FLAG, Layer, Program, Tool, describe, extract, split_skipped};
+use super::agreement::{Reader, agree};
+use super::extract::{Entry, File, Input, JSON_FLAG, Layer, Tool, describe, extract, split_skipped};
 use super::messages::{self, fill, list};
 use super::parse::{Fault, Format};
-use super::renderings::renderings;
 use super::schema::{
     self, Candidate, Dependency, Identification, Matcher, Reading, Ring, SCHEMAS, Schema, Signature, Source,
 };
@@ -12,8 +12,6 @@ use crate::text::escape_controls;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-/// The switch without which Redis and Valkey form no cluster.
-const CLUSTER_MODE: &str = "cluster-enabled";
 /// The maximum number of skipped directory entries that a warning lists.
 const MAX_SKIPPED_NAMES: usize = 50;
 /// Files that macOS and Windows add to directories. No user put them there, so no warning names them.
@@ -33,6 +31,8 @@ pub struct Config {
     pub ring: Option<Ring>,
     /// The settings that cannot be configured in the product version that the input pins.
     pub(super) locked: BTreeSet<&'static str>,
+    /// The ring's replication factor, if its writes need a quorum.
+    pub(super) replication_factor: Option<u32>,
 }
 
 /// The evidence and assumptions behind a prediction for a cluster.
@@ -80,8 +80,14 @@ pub struct Refusal {
     pub is_unsupported: bool,
 }
 
+impl From<String> for Refusal {
+    fn from(message: String) -> Self {
+        Self::new(message, Vec::new())
+    }
+}
+
 impl Refusal {
-    fn new(message: String, candidates: Vec<&'static str>) -> Self {
+    pub(super) fn new(message: String, candidates: Vec<&'static str>) -> Self {
         Self {
             problem: Problem::new("file", message),
             candidates,
@@ -101,7 +107,8 @@ impl Config {
     /// Reads `files` as one configuration, in which later files override earlier ones.
     ///
     /// Without `product`, fails unless the files identify exactly one supported product, with gossip turned on.
-    /// Always fails if a decisive setting is invalid or unresolved, or differs between the branches of a template.
+    /// Always fails if Redis would reject a line, if a decisive setting is invalid or unresolved, or if any setting
+    /// that the answer depends on differs between branches or nodes.
     pub fn read(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
         let (files, skipped) = split_skipped(files);
         let mut result = Self::read_texts(&files, product);
@@ -129,7 +136,7 @@ impl Config {
     fn read_texts(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
         let signatures = schema::signatures();
         let programs: Vec<_> = signatures.iter().map(|signature| signature.program).collect();
-        let input = extract(files, &programs).map_err(|message| Refusal::new(message, Vec::new()))?;
+        let input = extract(files, &programs)?;
         let found = Identification::new(&input, &signatures);
         let name = product.map_or_else(|| sole_product(&found, &input), Ok)?;
         let schema =
@@ -140,15 +147,15 @@ impl Config {
         let is_excerpt = found.candidates.is_empty() || product.is_some() && input.entries.iter().all(is_assignment);
         let reader = Reader { schema, signatures: &signatures, programs: &programs, is_excerpt };
         let mut matcher = reader.run(&input);
-        let branch = reader.agreed_branch(files, &matcher, product.is_some())?;
+        let branch = reader.check(files, &matcher, product.is_some())?;
         // Branches that share a line, such as `{% if a %}5{% else %}5{% endif %}`, cannot be read together.
         if let Some(alone) = branch.as_ref().map(|branch| reader.run(branch))
-            && (matcher.invalid.is_some() || difference(&matcher.depends_on, &alone.depends_on).is_some())
+            && (matcher.invalid.is_some() || matcher.off.is_some() || !agree(&matcher, &alone))
         {
             matcher = alone;
         }
         if let Some(message) = matcher.invalid.take() {
-            return Err(Refusal::new(message, Vec::new()));
+            return Err(message.into());
         }
         let tool = tool(&input, &matcher);
         let mut warnings = Vec::from_iter(tool.map(|tool| not_final(tool, schema.signature)));
@@ -166,7 +173,8 @@ impl Config {
         warnings.extend(product_warnings(&found, schema.signature));
         matcher.reading.remarks.splice(..0, warnings);
         let basis = basis(&matcher, &found, tool);
-        Ok(Self { basis, reading: matcher.reading, ring: matcher.ring, locked: matcher.locked })
+        let Matcher { reading, ring, locked, replication_factor, .. } = matcher;
+        Ok(Self { reading, basis, ring, locked, replication_factor })
     }
 
     /// Returns an error if `members` nodes are too few for the Redis replica count that the input sets.
@@ -180,65 +188,6 @@ impl Config {
     pub(super) fn replicas(&self) -> Option<&Dependency> {
         self.basis.depends_on.iter().find(|dependency| dependency.setting == schema::REPLICAS_FLAG)
     }
-}
-
-/// Matches inputs against the schema of one product.
-struct Reader<'a> {
-    schema: &'static Schema,
-    signatures: &'a [&'static Signature],
-    programs: &'a [Program],
-    is_excerpt: bool,
-}
-
-impl Reader<'_> {
-    fn run<'a>(&self, input: &'a Input) -> Matcher<'a> {
-        let found = Identification::new(input, self.signatures);
-        let program = self.schema.signature.program.name;
-        Matcher::run(self.schema, input, &|entry| !found.belongs_to_other(entry, program), self.is_excerpt)
-    }
-
-    /// Returns one rendering of a template in which gossip is on, or `None` if there is none.
-    ///
-    /// Fails unless all such renderings have the same valid decisive settings. Also fails if gossip is off in another
-    /// one, unless the user `has_chosen` the product. `whole` has read all branches together.
-    fn agreed_branch(&self, files: &[File], whole: &Matcher, has_chosen: bool) -> Result<Option<Input>, Refusal> {
-        let mut agreed: Option<(Vec<Dependency>, Input)> = None;
-        let mut can_be_off = false;
-        let sets_cluster_mode = whole.switch(CLUSTER_MODE) == Some(true);
-        for rendering in renderings(files) {
-            let input = extract(&rendering, self.programs).map_err(|message| Refusal::new(message, Vec::new()))?;
-            // A condition around the whole file only decides whether the file exists.
-            if input.entries.is_empty() {
-                continue;
-            }
-            let Matcher { invalid, off, depends_on, .. } = self.run(&input);
-            // Cluster mode is assumed for an excerpt, but not for a branch that leaves out the template's switch.
-            let is_assumed = |it: &Dependency| it.setting == CLUSTER_MODE && it.source == Source::Assumed;
-            let is_off = off.is_some() || sets_cluster_mode && depends_on.iter().any(is_assumed);
-            let error = invalid.or_else(|| difference(&agreed.as_ref().filter(|_| !is_off)?.0, &depends_on));
-            if let Some(message) = error {
-                return Err(Refusal::new(message, Vec::new()));
-            }
-            if is_off {
-                can_be_off = true;
-            } else {
-                agreed = agreed.or(Some((depends_on, input)));
-            }
-        }
-        if can_be_off && agreed.is_some() && !has_chosen {
-            let refusal = Refusal::new(messages::OFF_IN_BRANCH.into(), vec![self.schema.product.name]);
-            return Err(Refusal { off: true, ..refusal });
-        }
-        Ok(agreed.map(|(_, input)| input))
-    }
-}
-
-/// Returns an error message for the first decisive setting that differs between two readings of a template.
-fn difference(first: &[Dependency], second: &[Dependency]) -> Option<String> {
-    first.iter().filter(|one| one.decisive).find_map(|one| {
-        let other = second.iter().find(|other| other.setting == one.setting && !one.has_value_of(other))?;
-        Some(fill(messages::BRANCHES_DIFFER, &[&one.setting, &one.value, &other.value]))
-    })
 }
 
 /// Builds the warning that lists skipped directory entries. Subdirectories come first, and hidden files last.
@@ -311,9 +260,6 @@ fn input_warnings(input: &Input, matcher: &Matcher, names_files: bool) -> Vec<St
         warnings.push(fill(messages::MORE_SYNTAX_ERRORS, &[&more.to_string()]));
     }
     warnings.extend_from_slice(&matcher.unread);
-    if input.has_conditions && (matcher.off.is_some() || !matcher.reading.applied().is_empty()) {
-        warnings.push(messages::CONDITIONS.to_string());
-    }
     warnings
 }
 

@@ -30,20 +30,32 @@ pub const SKIPPED: &str =
     "Not read from the directory: #. If any of these configure the cluster, add them to the input by name.";
 pub const IN_FILE: &str = "In the file named #: #";
 pub const IN_EMBEDDED_FILE: &str = "In an embedded file: #";
-pub const CONDITIONS: &str =
-    "This is a template, and all branches of its conditions were read. Render it first for an exact answer.";
-pub const BRANCHES_DIFFER: &str =
-    "The answer depends on #, which is # in one branch of this template and # in another. Render the template first.";
+pub const BRANCHES_DIFFER: &str = "The answer depends on #, which is # in one branch and # in another. Provide one \
+    node’s file or command line, as it is deployed.";
+pub const NODES_DIFFER: &str =
+    "The answer depends on #, which is # for one node and # for another. Provide one node’s file or command line.";
 pub const OFF_IN_BRANCH: &str = "Gossip is on in only some branches of this template. Render the template first.";
 pub const INVALID: &str = "The answer depends on #, whose value cannot be used: #.";
 pub const FILE_MISSING: &str =
     "The input refers to a configuration file that it does not contain. Settings in that file were not applied.";
+pub const INCLUDE_MISSING: &str =
+    "Included, but not in the input: #. Settings there were not applied, and may override those above the include.";
 pub const SCRIPT_MISSING: &str = "The container starts with the script #, which the input does not contain. Flags and \
     settings in that script were not applied.";
 pub const UNREAD_ASSUMED: &str =
     "Line # was not fully understood: “#”. The answer assumes that # is #; check whether that line sets another value.";
 pub const UNREAD_SET: &str =
     "Line # was not fully understood: “#”. The answer takes # to be #, as set elsewhere; that line may change it.";
+
+// Why Redis or Valkey rejects a line.
+pub const NOT_STARTED: &str = "# would not start because of “#”: #.";
+pub const BAD_COMMENT: &str = "a comment needs a line of its own that begins with a hash sign";
+pub const BAD_QUOTES: &str = "a quote is not closed, or text follows it without a space";
+pub const BAD_NAME: &str = "the input misspells this key";
+pub const ONE_VALUE: &str = "expected a space and exactly one value after the key";
+pub const NOT_IN_CLUSTER: &str = "it is not allowed in cluster mode";
+pub const A_COUNT: &str = "a whole number without a sign or leading zeros";
+pub const A_SIZE: &str = "a size such as 100mb";
 
 // Input that a deployment tool still has to turn into a configuration.
 pub const NOT_FINAL_HELM: &str = "This is input for Helm, not the final configuration: the chart adds its own \
@@ -173,6 +185,8 @@ pub const METALLB_DURATIONS: &str = "The speaker rejects a config.json without a
 pub const METALLB_ZEROS: &str = "MetalLB uses 0 or false, not the default, for fields that config.json omits: #.";
 pub const RING_FLAPS: &str =
     "heartbeat_period is 0 or at least heartbeat_timeout, so running instances are marked unhealthy too.";
+pub const NO_QUORUM: &str = "One crash makes writes fail: with a replication factor of #, a write needs # of its \
+    ingesters, and the crash can leave it #.";
 pub const MIMIR_CHART: &str = "The mimir-distributed chart sets heartbeat_period to 2m and heartbeat_timeout to \
     10m unless you override them. Charts before 5.3 keep 15s and 1m.";
 pub const TEMPO_VERSION: &str = "The input does not show the Tempo version. heartbeat_timeout defaults to 1m for \

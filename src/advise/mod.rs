@@ -9,6 +9,7 @@
 //! summarizes their results, using [`Search`] to find the one setting worth changing. The caller executes the runs, so
 //! the page and the command line get the same figures, and `gossip-lab sweep` can repeat them.
 
+mod agreement;
 mod config;
 mod extract;
 mod messages;

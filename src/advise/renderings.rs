@@ -1,11 +1,11 @@
-//! Lists the configurations that the conditions of a template can produce.
+//! Lists the configurations that the conditions of a template or a script can produce.
 //!
 //! There are too many combinations of branches to try them all. So the list has the renderings in which all conditions
 //! take their first branch, their second and so on, and then those in which a single condition departs from the first
 //! or the last of these.
 
 use super::extract::File;
-use super::parse::branches::{Condition, conditions, render};
+use super::parse::branches::{Condition, render};
 
 /// The limit on the total size of the renderings, in bytes. It keeps a large template from stalling the page.
 const MAX_RENDERED_BYTES: usize = 2_000_000;
@@ -41,8 +41,8 @@ impl Choice {
     }
 }
 
-/// Returns renderings of `files`, or none if they have no conditions.
-pub fn renderings(files: &[File]) -> impl Iterator<Item = Vec<File>> {
+/// Returns renderings of `files`, or none if `conditions` finds none in their texts.
+pub fn renderings(files: &[File], conditions: &dyn Fn(&str) -> Vec<Condition>) -> impl Iterator<Item = Vec<File>> {
     let found: Vec<_> = files.iter().map(|file| conditions(file.text())).collect();
     let bytes: usize = files.iter().map(|file| file.text().len()).sum();
     let limit = (MAX_RENDERED_BYTES / bytes.max(1)).clamp(MIN_RENDERINGS, MAX_RENDERINGS);

@@ -4,7 +4,7 @@
 use super::config::Config;
 use super::messages;
 use super::question::Question;
-use super::schema::{Ring, Source};
+use super::schema::{Ring, Source, quorum_warning};
 use super::search::{Advice, Answer, Conclusions, Event, Search, Stage, TAKEOVER, summary};
 use crate::lab::summary::Summary;
 use serde::Serialize;
@@ -40,6 +40,8 @@ pub struct Findings {
     pub advice: Option<Figures<Advice>>,
     /// The figures with a change that would help, but whose value the product hard-codes. Not a recommendation.
     pub fixed: Option<Figures<Advice>>,
+    /// A warning if one crash costs a ring of this size its quorum.
+    pub no_quorum: Option<String>,
 }
 
 /// Plans the runs for a configuration and collects their results.
@@ -47,6 +49,7 @@ pub struct Findings {
 pub struct Study<'a> {
     question: &'a Question<'a>,
     ring: Option<Ring>,
+    no_quorum: Option<String>,
     assumes_replica: bool,
     search: Search<'a>,
 }
@@ -56,7 +59,8 @@ impl<'a> Study<'a> {
     pub fn new(config: &Config, question: &'a Question<'a>, crashes: u32) -> Self {
         let search = Search::new(question, crashes).locking(|knob| config.locked.contains(knob));
         let assumes_replica = config.replicas().is_some_and(|replicas| replicas.source == Source::Assumed);
-        Self { question, ring: config.ring, assumes_replica, search }
+        let no_quorum = config.replication_factor.and_then(|factor| quorum_warning(factor, question.members));
+        Self { question, ring: config.ring, no_quorum, assumes_replica, search }
     }
 
     /// Records the [`STUDY_METRICS`](super::STUDY_METRICS) of a variant's next run. A time is infinite if its outcome
@@ -75,7 +79,12 @@ impl<'a> Study<'a> {
     pub fn findings(&self) -> Findings {
         let Conclusions { answer, advice, fixed } = self.search.conclusions();
         let extend = |advice: Advice| self.figures(advice.variant, advice);
-        Findings { answer: self.figures(0, answer), advice: advice.map(extend), fixed: fixed.map(extend) }
+        Findings {
+            answer: self.figures(0, answer),
+            advice: advice.map(extend),
+            fixed: fixed.map(extend),
+            no_quorum: self.no_quorum.clone(),
+        }
     }
 
     fn figures<T>(&self, variant: usize, base: T) -> Figures<T> {

@@ -860,7 +860,7 @@ export type FaultKind = "crash" | "partition" | "loss" | "pause" | "clock";
 export type Figures<T> = {
   /** The number of simulated crashes. */
   crashes: number,
-  /** Seconds from a primary's crash until a replica has taken over, in the runs where one did. */
+  /** Seconds from a primary's crash until a replica has taken over. `None` if none did in any run. */
   takeover: Summary | null,
   /** Why no replica takes over, for a product with replicas. */
   no_takeover: string | null,
@@ -876,7 +876,9 @@ export type Findings = {
   /** The figures with the one setting worth changing. */
   advice: Figures<ClusterAdvice> | null,
   /** The figures with a change that would help, but whose value the product hard-codes. Not a recommendation. */
-  fixed: Figures<ClusterAdvice> | null, };
+  fixed: Figures<ClusterAdvice> | null,
+  /** A warning if one crash costs a ring of this size its quorum. */
+  no_quorum: string | null, };
 
 /** A setup that has taken over the commands of another run, as far as they are valid in it. */
 export type Fitted = {

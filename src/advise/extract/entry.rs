@@ -26,6 +26,8 @@ pub struct Origin {
     pub named_after: Option<&'static str>,
     /// Identifies the innermost document or subchart.
     pub document: usize,
+    /// The index of the innermost container or command, among the input's sites.
+    pub site: Option<usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -36,6 +38,8 @@ pub struct Entry {
     pub keys: Vec<String>,
     pub value: String,
     pub origin: Origin,
+    /// The entry's place in the order in which the product reads them: an included file stands where its `include` is.
+    pub position: usize,
 }
 
 impl Entry {

@@ -3,13 +3,16 @@
 
 mod commands;
 mod entry;
+mod includes;
 mod overrides;
 mod programs;
 mod references;
 mod scripts;
+mod sites;
 mod tools;
 mod walker;
 
+pub use commands::is_variable;
 pub use entry::{Entry, Layer, Origin, Pattern};
 pub use overrides::JSON_FLAG;
 pub use programs::{Launch, Program, Version};
@@ -96,7 +99,8 @@ pub fn extract(files: &[File], programs: &[Program]) -> Result<Input, String> {
     let input = pass(&Variables::new())?;
     let variables = variables(&input);
     let is_final = variables.is_empty() || !files.iter().any(|file| file.text.contains('$'));
-    let input = if is_final { input } else { pass(&variables)? };
+    let mut input = if is_final { input } else { pass(&variables)? };
+    includes::follow(&mut input);
     Ok(Input { lacks_file: references::lacks_file(&input, files), ..input })
 }
 

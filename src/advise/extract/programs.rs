@@ -3,6 +3,9 @@
 use crate::advise::parse::Tree;
 use std::fmt;
 
+/// Words after which a shell or a Dockerfile runs the next one.
+const LAUNCHERS: [&str; 9] = ["exec", "sudo", "nohup", "then", "else", "do", "CMD", "ENTRYPOINT", "$"];
+
 /// The names that a program goes by.
 #[derive(Clone, Copy, Debug)]
 pub struct Program {
@@ -24,6 +27,8 @@ pub struct Launch {
     pub is_chart: bool,
     /// The version of the image or chart.
     pub version: Option<Version>,
+    /// The index of its container or command, among the input's sites.
+    pub site: Option<usize>,
 }
 
 /// A version number. The minor version and the patch are `None` if the input does not pin them.
@@ -90,7 +95,7 @@ pub fn from_image(programs: &[Program], reference: &str) -> Option<Launch> {
     let version = parts.next().and_then(Version::parse);
     programs.iter().find_map(|program| {
         let by = program.images.iter().find(|image| base_name(image) == name && reference.contains(**image))?;
-        Some(Launch { program: program.name, by, is_image: true, is_chart: false, version })
+        Some(Launch { program: program.name, by, is_image: true, is_chart: false, version, site: None })
     })
 }
 
@@ -171,7 +176,7 @@ fn from_executable(programs: &[Program], words: &[String], index: usize) -> Opti
     // Elsewhere in a command, the name is more likely a user, a package or a directory.
     let is_run = match index.checked_sub(1) {
         None => !next.is_empty() || words[0].contains(['/', '-']),
-        Some(previous) => ["exec", "sudo", "nohup", "CMD", "ENTRYPOINT", "$"].contains(&words[previous].as_str()),
+        Some(previous) => LAUNCHERS.contains(&words[previous].as_str()) || words[previous].ends_with([';', ')']),
     };
     let fits = |command: &&&str| match command.split_once(' ') {
         Some(parts) => parts == (name, next),
@@ -179,6 +184,6 @@ fn from_executable(programs: &[Program], words: &[String], index: usize) -> Opti
     };
     programs.iter().find_map(|program| {
         let by = program.commands.iter().find(fits)?;
-        Some(Launch { program: program.name, by, is_image: false, is_chart: false, version: None })
+        Some(Launch { program: program.name, by, is_image: false, is_chart: false, version: None, site: None })
     })
 }

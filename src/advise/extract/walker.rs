@@ -5,8 +5,10 @@ use super::entry::{Entry, Layer, Origin};
 use super::overrides::{JSON_FLAG, Overrides};
 use super::programs::{self, Launch, Program};
 use super::scripts;
+use super::sites::{self, Site, Sites};
 use super::tools::{self, Tool};
-use crate::advise::parse::{Budget, Expanded, Fault, Format, MAX_DEPTH, Tree, UNRESOLVED, parse};
+use crate::advise::parse::redis_conf::{Directive, Quotes};
+use crate::advise::parse::{Budget, Fault, Format, MAX_DEPTH, Tree, UNRESOLVED, parse};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
@@ -30,7 +32,7 @@ const MOUNT_ENDINGS: [&str; 13] = [
 const SKIPPED_KEYS: [&str; 4] = ["annotations", "managedFields", "openAPIV3Schema", "description"];
 
 /// Everything that was found in the input.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Input {
     /// The settings that were found, in source order.
     pub entries: Vec<Entry>,
@@ -39,8 +41,13 @@ pub struct Input {
     pub faults: Vec<(String, Fault)>,
     /// The entries and first syntax error of each broken embedded file.
     pub embedded_faults: Vec<(Range<usize>, Fault)>,
-    /// Whether template conditions were left unevaluated.
-    pub has_conditions: bool,
+    pub sites: Sites,
+    /// The files, embedded or not, that have one command or directive per line.
+    pub texts: Vec<NamedText>,
+    /// The lines of each redis.conf, and the cluster flags that Redis or Valkey is started with.
+    pub directives: Vec<Directive>,
+    /// The path in each `include` whose file is not in the input.
+    pub missing_includes: Vec<String>,
     /// The deployment tools that the input is written for.
     pub tools: BTreeSet<Tool>,
     /// The names of the input's ConfigMaps and Secrets.
@@ -62,8 +69,16 @@ pub struct Input {
     pub sources: Vec<SourceText>,
 }
 
+/// A file of the input, or one that is embedded in it under a name, as in a ConfigMap or a heredoc.
+#[derive(Clone, Debug)]
+pub struct NamedText {
+    pub name: String,
+    pub entries: Range<usize>,
+    pub is_embedded: bool,
+}
+
 /// The text of one file, as written and as expanded. Line numbers are the same in both.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct SourceText {
     pub name: String,
     pub written: String,
@@ -82,6 +97,8 @@ struct Scope<'a> {
     depth: usize,
     /// Whether this is inside a Dockerfile's build step or health check.
     is_side_instruction: bool,
+    /// The name of the enclosing Kubernetes resource.
+    resource: &'a str,
 }
 
 impl Scope<'_> {
@@ -120,29 +137,30 @@ impl<'a> Walker<'a> {
     }
 
     /// Adds the entries of one file. Fails if the input exceeds a limit.
-    pub fn file(&mut self, name: &str, written: String, file: Expanded) -> Result<(), Fault> {
+    pub fn file(&mut self, name: &str, written: String, expanded: String) -> Result<(), Fault> {
         // Stock configuration files start with a title comment, which identifies them even when pasted.
-        let title = file.text.lines().next().filter(|line| line.starts_with('#') && line.contains(" config"));
+        let title = expanded.lines().next().filter(|line| line.starts_with('#') && line.contains(" config"));
         let mut scope = Scope::default();
         scope.origin.named_after =
             [name, title.unwrap_or_default()].iter().find_map(|name| programs::mentioned(self.programs, name));
         let start = self.input.entries.len();
-        let fault = self.text(&file.text, &scope)?;
+        self.input.sites.start_file();
+        let fault = self.text(name, &expanded, &scope)?;
         // An environment file with lowercase names may have been parsed as HCL, so record its variables here.
         if name.ends_with(".env") {
             let assignments = self.input.entries[start..].iter().filter(|entry| entry.path.len() == 1);
             self.input.definitions.extend(assignments.map(|entry| (entry.name().to_string(), entry.value.clone())));
         }
         self.input.faults.extend(fault.map(|fault| (name.to_string(), fault)));
-        self.input.has_conditions |= file.has_conditions;
-        self.input.text += &file.text;
-        self.input.sources.push(SourceText { name: name.to_string(), written, expanded: file.text });
+        self.input.text += &expanded;
+        self.input.sources.push(SourceText { name: name.to_string(), written, expanded });
         Ok(())
     }
 
     /// Parses and walks a text. Returns its first syntax error.
-    fn text(&mut self, text: &str, scope: &Scope) -> Result<Option<Fault>, Fault> {
+    fn text(&mut self, name: &str, text: &str, scope: &Scope) -> Result<Option<Fault>, Fault> {
         let parsed = parse(text, &mut self.budget)?;
+        let start = self.input.entries.len();
         for document in &parsed.documents {
             if scope.depth == 0 {
                 self.input.tools.extend(tools::from_document(self.programs, parsed.format, document));
@@ -152,6 +170,18 @@ impl<'a> Walker<'a> {
             scope.origin.document = self.next_document();
             self.walk(document, scope)?;
         }
+        let is_file = text.contains('\n');
+        if parsed.format == Format::Lines {
+            let entries = start..self.input.entries.len();
+            self.input.texts.push(NamedText {
+                name: name.to_string(),
+                entries,
+                is_embedded: is_file && scope.depth > 0,
+            });
+        }
+        // A string of one line may be a script's message that only begins like a directive.
+        let is_meant = |directive: &Directive| is_file || directive.is_about_cluster() && directive.values.len() == 1;
+        self.input.directives.extend(parsed.directives.into_iter().filter(is_meant));
         Ok(parsed.fault)
     }
 
@@ -160,7 +190,7 @@ impl<'a> Walker<'a> {
         self.documents
     }
 
-    fn walk(&mut self, tree: &Tree, mut scope: Scope) -> Result<(), Fault> {
+    fn walk<'t>(&mut self, tree: &'t Tree, mut scope: Scope<'t>) -> Result<(), Fault> {
         scope.depth += 1;
         match tree {
             _ if scope.depth > MAX_DEPTH => Err(Fault::TooDeep),
@@ -172,10 +202,11 @@ impl<'a> Walker<'a> {
         }
     }
 
-    fn map(&mut self, tree: &Tree, entries: &[(String, Tree)], mut scope: Scope) -> Result<(), Fault> {
+    fn map<'t>(&mut self, tree: &'t Tree, entries: &[(String, Tree)], mut scope: Scope<'t>) -> Result<(), Fault> {
         let field = |name| tree.get(name).and_then(Tree::text);
-        self.launch(programs::from_container(self.programs, scope.key(), tree), &mut scope);
+        self.container(tree, &mut scope);
         if let Some(name) = tree.get("metadata").and_then(|metadata| metadata.get("name")?.text()) {
+            scope.resource = name;
             scope.origin.named_after = programs::mentioned(self.programs, name).or(scope.origin.named_after);
             if let Some("ConfigMap" | "Secret") = field("kind") {
                 self.input.resources.insert(name.to_string());
@@ -205,12 +236,44 @@ impl<'a> Walker<'a> {
         if is_release && (field("set").is_some() || tree.get("dynamic").is_some()) {
             self.input.references.push(UNRESOLVED.to_string());
         }
-        for (key, value) in entries.iter().filter(|(key, _)| !SKIPPED_KEYS.contains(&key.as_str())) {
+        // Compose ignores extension fields. They hold anchors, which count where their aliases are.
+        let is_compose = tree.get("services").is_some();
+        let is_skipped = |key: &str| SKIPPED_KEYS.contains(&key) || is_compose && key.starts_with("x-");
+        for (key, value) in entries.iter().filter(|(key, _)| !is_skipped(key)) {
             if !(is_release && overrides.take_field(scope.key(), key, value)) {
                 self.field(key, value, &scope)?;
             }
         }
         self.overrides(overrides, &scope)
+    }
+
+    /// Enters the map `tree` if it is a container or a Helm release.
+    fn container(&mut self, tree: &Tree, scope: &mut Scope) {
+        let launch = programs::from_container(self.programs, scope.key(), tree);
+        let is_container = matches!(scope.path[..], [.., "services", _] | [.., "containers"]);
+        if is_container || launch.is_some() {
+            let name = tree.get("name").and_then(Tree::text).unwrap_or_default();
+            let name = format!("{} {} {name}", scope.resource, scope.path.join("."));
+            let server = launch.filter(|_| is_container && sites::keeps_entrypoint(tree)).map(|launch| launch.program);
+            scope.origin.site = Some(self.input.sites.enter(&name, Site { parent: scope.origin.site, server }));
+        }
+        self.launch(launch, scope);
+    }
+
+    /// Enters the command `words` if it runs a product.
+    fn executable(&mut self, words: &[String], scope: &mut Scope) {
+        let launch = programs::from_command(self.programs, words);
+        // Only a server takes this flag, even if a variable or a wrapper hides its name.
+        if launch.is_none() && !words.iter().any(|word| word == "--cluster-enabled") {
+            return;
+        }
+        let parent = scope.origin.site;
+        // A later file can override the command of a container, but any other command is a launch of its own.
+        let name = if parent.is_some() { String::new() } else { scope.origin.document.to_string() };
+        let server = launch.filter(|launch| sites::starts_server(launch, words) && !scope.is_side_instruction);
+        let server = server.map(|launch| scope.origin.program.unwrap_or(launch.program));
+        scope.origin.site = Some(self.input.sites.enter(&name, Site { parent, server }));
+        self.launch(launch, scope);
     }
 
     /// Records a Kubernetes volume or its mount.
@@ -250,7 +313,7 @@ impl<'a> Walker<'a> {
                 scope.origin.format = Format::Yaml;
                 self.input.tools.insert(Tool::Helm);
             }
-            self.input.launches.push(launch);
+            self.input.launches.push(Launch { site: scope.origin.site, ..launch });
         }
     }
 
@@ -325,7 +388,7 @@ impl<'a> Walker<'a> {
             return Ok(());
         }
         let start = self.input.entries.len();
-        let fault = self.text(text, scope)?;
+        let fault = self.text(scope.key(), text, scope)?;
         self.input.embedded_faults.extend(fault.map(|fault| (start..self.input.entries.len(), fault)));
         Ok(())
     }
@@ -334,7 +397,7 @@ impl<'a> Walker<'a> {
         let is_side_instruction = scope.is_side_instruction || scripts::is_side_instruction(words);
         for words in words.split(|word| ["&&", "||", ";", "|", "&"].contains(&word.as_str())) {
             let mut scope = Scope { is_side_instruction, ..scope.clone() };
-            self.launch(programs::from_command(self.programs, words), &mut scope);
+            self.executable(words, &mut scope);
             self.input.launches.extend(words.iter().find_map(|word| programs::from_manifest_url(self.programs, word)));
             self.note_scripts(words, &scope);
             let definitions = commands::definitions(words).map(|(name, value)| (name.to_string(), value.to_string()));
@@ -381,7 +444,14 @@ impl<'a> Walker<'a> {
     fn flag(&mut self, name: &str, value: &str, scope: &Scope) -> Result<(), Fault> {
         let mut scope = Scope { path: vec![name], ..scope.detached() };
         scope.origin.layer = Layer::Flag;
-        self.push(value.trim_matches(['"', '\'']), &scope)
+        let value = value.trim_matches(['"', '\'']);
+        if let (Some("redis" | "valkey"), Some(name)) = (scope.origin.program, name.strip_prefix("--")) {
+            let directive =
+                Directive { name: name.to_string(), values: vec![value.trim().into()], quotes: Quotes::Closed };
+            // Other flags may be those of a client in the same container.
+            self.input.directives.extend(directive.is_about_cluster().then_some(directive));
+        }
+        self.push(value, &scope)
     }
 
     fn push(&mut self, value: &str, scope: &Scope) -> Result<(), Fault> {
@@ -393,7 +463,8 @@ impl<'a> Walker<'a> {
         }
         if !keys.is_empty() {
             let path = scope.path.iter().map(|name| name.to_string()).collect();
-            self.input.entries.push(Entry { path, keys, value: value.trim().to_string(), origin: scope.origin });
+            let (value, position) = (value.trim().to_string(), self.input.entries.len());
+            self.input.entries.push(Entry { path, keys, value, origin: scope.origin, position });
         }
         Ok(())
     }

@@ -1,4 +1,5 @@
-//! Finds the conditions of a template (Go, Jinja, ERB, Terraform, Handlebars), and renders it with chosen branches.
+//! Finds the conditions of a template (Go, Jinja, ERB, Terraform, Handlebars) or of a shell script, and renders it
+//! with chosen branches.
 //!
 //! No condition is evaluated, so any combination of branches counts as possible.
 
@@ -8,7 +9,7 @@ use std::ops::Range;
 /// A condition. All ranges are byte positions in the template.
 pub struct Condition {
     /// From the start of the first action to the end of the last.
-    span: Range<usize>,
+    pub span: Range<usize>,
     /// The text of each branch. A missing `else` is an empty branch.
     branches: Vec<Range<usize>>,
 }
@@ -62,9 +63,34 @@ impl Open {
     }
 }
 
-/// Returns the conditions of `text`, each after those that are nested in it.
+/// Assembles conditions from the keywords that delimit them.
+#[derive(Default)]
+struct Nesting {
+    open: Vec<Open>,
+    found: Vec<Condition>,
+}
+
+impl Nesting {
+    fn add(&mut self, control: Control, keyword: Range<usize>) {
+        match control {
+            Control::If | Control::Case | Control::Block => {
+                let Range { start, end: body } = keyword;
+                self.open.push(Open { opener: control, start, body, branches: Vec::new(), has_else: false });
+            }
+            Control::End => self.found.extend(self.open.pop().and_then(|block| block.close(keyword))),
+            Control::ElseIf | Control::Else => {
+                let Some(block) = self.open.last_mut() else { return };
+                block.branches.push(block.body..keyword.start);
+                block.body = keyword.end;
+                block.has_else = control == Control::Else;
+            }
+        }
+    }
+}
+
+/// Returns the conditions of a template, each after those that are nested in it.
 pub fn conditions(text: &str) -> Vec<Condition> {
-    let (mut found, mut open) = (Vec::new(), Vec::<Open>::new());
+    let mut nesting = Nesting::default();
     let mut position = 0;
     while let Some(offset) = text[position..].find(['{', '<', '%']) {
         let start = position + offset;
@@ -74,21 +100,56 @@ pub fn conditions(text: &str) -> Vec<Condition> {
         };
         position = start + action.length;
         match control(&action) {
-            Some(opener @ (Control::If | Control::Case | Control::Block)) => {
-                open.push(Open { opener, start, body: position, branches: Vec::new(), has_else: false });
-            }
-            Some(Control::End) => found.extend(open.pop().and_then(|block| block.close(start..position))),
-            Some(divider) => {
-                let Some(block) = open.last_mut() else { continue };
-                block.branches.push(block.body..start);
-                block.body = position;
-                block.has_else = divider == Control::Else;
-            }
-            None if action.prints() => found.extend(expression(&action, start)),
+            Some(control) => nesting.add(control, start..position),
+            None if action.prints() => nesting.found.extend(expression(&action, start)),
             None => {}
         }
     }
-    found
+    nesting.found
+}
+
+/// Returns the conditions of the shell scripts in `text`, each after those that are nested in it.
+///
+/// A keyword stays in the branch that it begins, so that a script inside YAML keeps its indentation.
+pub fn shell_conditions(text: &str) -> Vec<Condition> {
+    /// Words that can precede a keyword in the same statement.
+    const PREFIXES: [&str; 7] = ["\\", "&&", "RUN", "then", "do", "sh", "-c"];
+    let mut nesting = Nesting::default();
+    let mut position = 0;
+    let mut is_comment = false;
+    let mut follows_arm = false;
+    for statement in text.split_inclusive(['\n', ';']) {
+        let start = position;
+        position += statement.len();
+        is_comment |= statement.trim_start().starts_with('#');
+        let words = statement.split(|c: char| c.is_whitespace() || ";\"'".contains(c));
+        let word = words.filter(|word| !word.is_empty()).find(|word| !PREFIXES.contains(word));
+        let is_guarded = statement.contains(" && ") || statement.contains(" || ");
+        let control = match word.filter(|_| !is_comment) {
+            Some("if" | "case") => Some(Control::If),
+            Some("[" | "[[" | "test") if is_guarded => Some(Control::If),
+            Some("elif") => Some(Control::ElseIf),
+            Some("else" | "*)") => Some(Control::Else),
+            Some("fi" | "esac") => Some(Control::End),
+            Some(_) if follows_arm => Some(Control::ElseIf),
+            _ => None,
+        };
+        if let Some(control) = control {
+            // A later branch keeps its own indentation if it begins a line, and otherwise gets that of the first.
+            let keeps_indentation = control != Control::If && text[..start].ends_with('\n');
+            let start = if keeps_indentation { start } else { position - statement.trim_start().len() };
+            nesting.add(control, start..start);
+            follows_arm = false;
+            // `[ test ] && command` ends with its statement.
+            if control == Control::If && !matches!(word, Some("if" | "case")) {
+                let end = position - usize::from(statement.ends_with(['\n', ';']));
+                nesting.add(Control::End, end..end);
+            }
+        }
+        follows_arm |= !is_comment && text[..position].ends_with(";;");
+        is_comment &= !statement.ends_with('\n');
+    }
+    nesting.found
 }
 
 fn control(action: &Action) -> Option<Control> {

@@ -4,6 +4,7 @@ pub mod branches;
 mod hcl;
 mod hcl1;
 mod languages;
+pub mod redis_conf;
 mod redis_reply;
 mod repair;
 mod shell;
@@ -12,7 +13,7 @@ mod tree;
 mod yaml;
 
 pub use languages::unread_language;
-pub use template::{Expanded, FILE_TEXT, UNRESOLVED, Variables, expand};
+pub use template::{FILE_TEXT, UNRESOLVED, Variables, expand};
 pub use tree::{Budget, Fault, MAX_DEPTH, MAX_EXPANDED_BYTES, Tree};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -31,13 +32,15 @@ pub struct Parsed {
     pub documents: Vec<Tree>,
     /// The first syntax error.
     pub fault: Option<Fault>,
+    /// The lines of a redis.conf. Empty for any other text.
+    pub directives: Vec<redis_conf::Directive>,
 }
 
 /// Parses a text. Fails only if it exceeds a limit.
 pub fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, Fault> {
     budget.spend(text.len())?;
     let text = &without_transcript(text);
-    let single = |format, (tree, fault)| Parsed { format, documents: vec![tree], fault };
+    let single = |format, (tree, fault)| Parsed { format, documents: vec![tree], fault, directives: Vec::new() };
     if let Some(tree) = redis_reply::parse(text) {
         return Ok(single(Format::Lines, (tree, None)));
     }
@@ -47,11 +50,14 @@ pub fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, Fault> {
     let format = detect(text);
     let (documents, fault) = match format {
         Format::Hcl => return Ok(single(format, hcl::parse(text)?)),
-        Format::Lines => return Ok(single(format, (shell::parse(text), None))),
+        Format::Lines => {
+            let (tree, directives) = shell::parse(text);
+            return Ok(Parsed { directives, ..single(format, (tree, None)) });
+        }
         Format::Json => yaml::parse_json(text, budget)?,
         Format::Yaml => yaml::parse(text, budget)?,
     };
-    Ok(Parsed { format, documents, fault })
+    Ok(Parsed { format, documents, fault, directives: Vec::new() })
 }
 
 /// Blanks the lines that get copied along with a file: Markdown fences and the command that printed it.

@@ -1,14 +1,38 @@
-//! Line-based text, split into words by `shlex`: scripts, environment files, systemd units, Dockerfiles, redis.conf.
+//! Line-based text: scripts, environment files, systemd units and Dockerfiles, which `shlex` splits into words, and
+//! redis.conf, which has its own grammar.
 
+use super::redis_conf::{self, Directive};
 use super::tree::Tree;
 
-/// Returns a list of commands. A heredoc follows its command, as a map from the target file's name to its text.
-pub fn parse(text: &str) -> Tree {
+/// Returns a list of commands, and the directives if the text is a redis.conf.
+pub fn parse(text: &str) -> (Tree, Vec<Directive>) {
+    let (script, _) = commands(text, false);
+    let is_directive = |command: &Tree| match command {
+        Tree::Command(words) => words.first().is_some_and(|name| redis_conf::is_distinctive(name)),
+        _ => false,
+    };
+    let is_redis_conf = !text.starts_with("#!") && script.iter().any(is_directive);
+    let (commands, directives) = if is_redis_conf { commands(text, true) } else { (script, Vec::new()) };
+    (Tree::List(commands), directives)
+}
+
+/// Splits a text into commands. A heredoc follows its command, as a map from the target file's name to its text.
+fn commands(text: &str, is_redis_conf: bool) -> (Vec<Tree>, Vec<Directive>) {
     let mut commands = Vec::new();
+    let mut directives = Vec::new();
     let mut lines = text.lines();
     // After one unclosed quote, quotes no longer span lines. This keeps parsing linear.
     let mut quotes_span_lines = true;
     while let Some(first) = lines.next() {
+        if is_redis_conf && first.trim_start().starts_with(|first| first != '#') {
+            let directive = Directive::parse(first);
+            directives.push(directive.clone());
+            // An unknown line may be a shell command that was pasted along with the file.
+            if directive.syntax().is_some() {
+                commands.push(Tree::Command([vec![directive.name], directive.values].concat()));
+                continue;
+            }
+        }
         if is_comment(first) {
             continue;
         }
@@ -30,7 +54,7 @@ pub fn parse(text: &str) -> Tree {
         commands.push(Tree::Command(words));
         commands.extend(heredoc);
     }
-    Tree::List(commands)
+    (commands, directives)
 }
 
 fn is_comment(line: &str) -> bool {

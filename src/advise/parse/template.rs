@@ -16,23 +16,15 @@ const MAX_ACTION: usize = 1_000;
 const ACTIONS: [(&str, &str); 5] = [("{{", "}}"), ("{%", "%}"), ("{#", "#}"), ("<%", "%>"), ("%{", "}")];
 const CONTROL_WORDS: [&str; 9] = ["if", "else", "end", "range", "with", "define", "/*", "endif", "endfor"];
 
-/// A text without template syntax. Line numbers are unchanged.
-#[derive(Default)]
-pub struct Expanded {
-    pub text: String,
-    /// Whether a condition was dropped, leaving all of its branches in the text.
-    pub has_conditions: bool,
-}
-
-pub fn expand(source: &str, variables: &Variables) -> Expanded {
-    let (mut text, mut has_conditions) = (String::new(), false);
+/// Returns `source` without template syntax, and with all branches of its conditions. Line numbers are unchanged.
+pub fn expand(source: &str, variables: &Variables) -> String {
+    let mut text = String::new();
     let mut rest = source;
     while let Some(start) = rest.find(['$', '{', '<', '%']) {
         text += &rest[..start];
         rest = &rest[start..];
         let window = &rest[..rest.floor_char_boundary(MAX_ACTION)];
         let (length, replacement) = if let Some(action) = action(window) {
-            has_conditions |= action.keyword() == "if";
             (action.length, if action.prints() { UNRESOLVED } else { "" })
         } else {
             variable(window, variables).unwrap_or((1, &rest[..1]))
@@ -47,8 +39,7 @@ pub fn expand(source: &str, variables: &Variables) -> Expanded {
     text += rest;
     // A template action alone on its line inserts unknown whole lines, so blank that line.
     let is_blank = |line: &str| line.split(UNRESOLVED).all(|part| part.trim().is_empty());
-    let text = text.lines().flat_map(|line| [if is_blank(line) { "" } else { line }, "\n"]).collect();
-    Expanded { text, has_conditions }
+    text.lines().flat_map(|line| [if is_blank(line) { "" } else { line }, "\n"]).collect()
 }
 
 /// A template action, such as `{{ … }}`.

@@ -107,6 +107,7 @@ fn rules(matcher: &mut Matcher, other_section: &str, other_product: &str) {
         "encrypt -encrypt Stats.serf_lan.encrypted global.gossipEncryption.autoGenerate
         global.gossipEncryption.secretName CONSUL_GOSSIP_ENCRYPTION",
     );
+    matcher.uses("-dev");
     // A script may mention the flag without passing it to the agent.
     if matcher.find("-dev").iter().any(|flag| flag.origin.program.is_some() && flag.value != "false") {
         DEV_MODE.iter().for_each(|(key, value)| matcher.imply(key, value, &fill(messages::FOLLOWS, &["-dev"])));

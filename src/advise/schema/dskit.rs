@@ -1,7 +1,7 @@
 //! Rules shared by Mimir, Loki and Tempo: the `memberlist` block, and a hash ring that judges health by heartbeats.
 //!
 //! Checked against grafana/dskit at 0682988 (August 2026): `kv/memberlist/memberlist_client.go`, `tcp_transport.go`,
-//! `ring/lifecycler.go`, and `IsHeartbeatHealthy` in `ring/model.go`.
+//! `ring/lifecycler.go`, and `IsHeartbeatHealthy` in `ring/model.go`; and at 9fc5128: `ring/replication_strategy.go`.
 
 use super::matcher::{DECISIVE, Dependency, Matcher, Ring};
 use super::product::{BuiltInValue, Key, Product, built_in, ignored, proposed, sets};
@@ -109,6 +109,8 @@ pub struct RingKeys {
     pub default_period: Duration,
     /// Where the defaults come from, if they are not the product's.
     pub defaults_from: Option<&'static str>,
+    /// The keys of the replication factor, and its default. `None` if writes go to Kafka, and so need no quorum.
+    pub replication: Option<(&'static str, u32)>,
 }
 
 /// Reads the ring, and applies the rules that the three products share.
@@ -135,6 +137,10 @@ pub fn apply(matcher: &mut Matcher, keys: &RingKeys) {
     let earliest = (heartbeat_timeout - heartbeat_period).max(0.0);
     matcher.ring = Some(Ring { component: keys.component, key, heartbeat_timeout, heartbeat_period, earliest });
     check_store(matcher, keys.store);
+    if let Some((paths, default)) = keys.replication {
+        read_replication_factor(matcher, paths, default);
+    }
+    matcher.ignore("*.replication_factor *.replication-factor", messages::OTHER_RING);
     matcher.expect_file("-config.file");
     let misplaced = fill(messages::MISPLACED, &[matcher.schema.signature.label]);
     for path in keys.timeout.split(' ').chain(keys.period.split(' ')) {
@@ -147,6 +153,26 @@ pub fn apply(matcher: &mut Matcher, keys: &RingKeys) {
     // The Helm charts' Kubernetes service.
     matcher.ignore("memberlist.service memberlist.appProtocol", NAME);
     matcher.notes.push(messages::WITHOUT_RING);
+}
+
+fn read_replication_factor(matcher: &mut Matcher, paths: &str, default: u32) {
+    let parse = |value: &str| {
+        let factor = value.parse::<u32>().ok().filter(|factor| *factor > 0);
+        factor.ok_or_else(|| fill(messages::OUT_OF_RANGE, &["≥ 1"]))
+    };
+    let written = matcher.take(paths, "replication-factor", &parse);
+    let factor = written.unwrap_or(default);
+    matcher.depend(Dependency::new(last(paths), &factor.to_string(), written.is_some()));
+    matcher.keep(&format!("{}={factor}", last(paths)));
+    matcher.replication_factor = Some(factor);
+}
+
+/// Returns a warning if one crash among `members` instances leaves a write without its quorum.
+pub fn quorum_warning(replication_factor: u32, members: u32) -> Option<String> {
+    let needed = replication_factor / 2 + 1;
+    let left = replication_factor.min(members).saturating_sub(1);
+    let numbers = [replication_factor, needed, left].map(|number| number.to_string());
+    (left < needed).then(|| fill(messages::NO_QUORUM, &numbers.each_ref().map(String::as_str)))
 }
 
 pub fn last(paths: &str) -> &str {

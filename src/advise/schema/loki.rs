@@ -41,7 +41,7 @@ pub const SCHEMA: Schema = Schema {
 };
 
 /// Prefixes of flags, Helm values and Ansible variables, each with the key path that replaces it.
-const ALIASES: [(&str, &str); 10] = [
+const ALIASES: [(&str, &str); 11] = [
     ("memberlistConfig.", "memberlist."),
     ("extraMemberlistConfig.", "memberlist."),
     ("commonConfig.", "common."),
@@ -51,6 +51,7 @@ const ALIASES: [(&str, &str); 10] = [
     ("-common.storage.ring.heartbeat-", "common.ring.heartbeat_"),
     ("-ring.store", "ingester.lifecycler.ring.kvstore.store"),
     ("-ring.heartbeat-timeout", "ingester.lifecycler.ring.heartbeat_timeout"),
+    ("-distributor.replication-factor", "ingester.lifecycler.ring.replication_factor"),
     ("-ingester.heartbeat-period", "ingester.lifecycler.heartbeat_period"),
 ];
 
@@ -72,6 +73,7 @@ fn rules(matcher: &mut Matcher) {
         // A common ring also passes its defaults on to the ingesters (`applyConfigToRings`).
         default_period: Duration::from_secs(if matcher.has(COMMON_RING) { 15 } else { 5 }),
         defaults_from: None,
+        replication: Some(("common.replication_factor ingester.lifecycler.ring.replication_factor", 3)),
     };
     dskit::apply(matcher, &ring);
     if matcher.off.is_none() && !matcher.has(ring.store) {

@@ -14,6 +14,7 @@ use super::reading::{Fate, Line, Reading};
 use super::values::{as_typed, boolean, convert, letters, safe_name};
 use crate::advise::extract::{Entry, Input, Launch, Layer, Pattern, Version};
 use crate::advise::messages::{self, fill};
+use crate::advise::parse::Format;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -67,6 +68,8 @@ pub struct Matcher<'a> {
     /// The release of `version` whose real clusters were measured, if any.
     pub measured: Option<&'static str>,
     pub ring: Option<Ring>,
+    /// The number of instances to which the ring sends each write, if a write needs a quorum of them.
+    pub replication_factor: Option<u32>,
     /// The reason why gossip is off, or `None` if it is on.
     pub off: Option<String>,
     /// Notes on the answer's assumptions and omissions.
@@ -79,14 +82,17 @@ pub struct Matcher<'a> {
     pub locked: BTreeSet<&'static str>,
     /// Warnings about the lines that mention a setting but were not understood.
     pub unread: Vec<String>,
-    /// The error for the first decisive setting whose value is invalid or unresolved. With one, there is no answer.
+    /// The error for a line that the product rejects, or for a decisive setting whose value is invalid or unresolved.
+    /// With one, there is no answer.
     pub invalid: Option<String>,
-    input: &'a Input,
+    pub input: &'a Input,
     /// The input entries that belong to this product, by their index in the input. Each entry's `keys` also lists its
     /// other spellings, such as the config file key that a flag stands for.
     entries: BTreeMap<usize, Entry>,
     /// The outcome for each gossip-related entry, by its index in the input.
     lines: BTreeMap<usize, Line>,
+    /// The indices of the entries that set something that the answer uses, even if another entry overrides them.
+    used: BTreeSet<usize>,
     /// The names of settings that were not applied, by reason.
     unapplied: BTreeMap<String, BTreeSet<String>>,
 }
@@ -105,6 +111,7 @@ impl<'a> Matcher<'a> {
             version: schema.version,
             measured: schema.measured,
             ring: None,
+            replication_factor: None,
             off: None,
             notes: Vec::new(),
             settings: BTreeMap::new(),
@@ -115,6 +122,7 @@ impl<'a> Matcher<'a> {
             input,
             entries: own.map(|(index, entry)| (index, aliased(entry))).collect(),
             lines: BTreeMap::new(),
+            used: BTreeSet::new(),
             unapplied: BTreeMap::new(),
         };
         let version = matcher.pinned_version();
@@ -135,8 +143,9 @@ impl<'a> Matcher<'a> {
         let mut found = Vec::new();
         for pattern in Pattern::list(patterns, self.schema.signature.ignores_case) {
             let matching = self.entries.iter().filter(|(_, entry)| pattern.matches(entry));
-            let ordered: BTreeSet<_> = matching.map(|(index, entry)| (entry.origin.layer, *index)).collect();
-            found.extend(ordered.into_iter().map(|(_, index)| index));
+            let ordered: BTreeSet<_> =
+                matching.map(|(index, entry)| (entry.origin.layer, entry.position, *index)).collect();
+            found.extend(ordered.into_iter().map(|(.., index)| index));
         }
         found
     }
@@ -152,7 +161,31 @@ impl<'a> Matcher<'a> {
 
     /// Whether a switch is on for any instance in the input. `None` if it is not set.
     pub fn switch(&self, patterns: &str) -> Option<bool> {
-        self.find(patterns).iter().filter_map(|entry| boolean(&entry.value)).max()
+        let mut values = BTreeMap::new();
+        for Entry { origin, value, position, .. } in self.find(patterns) {
+            // Within one redis.conf, the last line wins.
+            let is_directive = origin.format == Format::Lines && origin.layer == Layer::File;
+            let instance = (origin.document, (!is_directive).then_some(position));
+            values.extend(boolean(value).map(|is_on| (instance, is_on)));
+        }
+        values.into_values().max()
+    }
+
+    /// Returns the entries in which one node may differ from another, each with its index in the input.
+    pub fn used_entries(&self) -> impl Iterator<Item = (usize, &Entry)> {
+        self.used.iter().map(|index| (*index, &self.entries[index]))
+    }
+
+    /// Records that the answer uses the entries that match `patterns`.
+    pub fn uses(&mut self, patterns: &str) {
+        self.used.extend(self.select(patterns));
+    }
+
+    /// Records that the entries that match `patterns` are about the whole cluster, whichever node has them.
+    pub fn share(&mut self, patterns: &str) {
+        for index in self.select(patterns) {
+            self.used.remove(&index);
+        }
     }
 
     /// The places where the input runs this product.
@@ -292,6 +325,7 @@ impl<'a> Matcher<'a> {
         parse: &dyn Fn(&str) -> Result<T, String>,
     ) -> Option<T> {
         let setting = paths.rsplit(' ').next().unwrap_or(paths);
+        self.uses(paths);
         let mut winner: Option<(T, String)> = None;
         // Why the value that takes precedence is invalid, if it is.
         let mut invalid = None;
@@ -392,6 +426,9 @@ impl<'a> Matcher<'a> {
         let is_safe = matches!(fate, Fate::Used { .. }) || self.reading.product.keys.iter().any(is_known);
         let has_value = !entry.value.is_empty() || entry.origin.layer == Layer::Flag;
         let key = if is_safe { entry.name().to_string() } else { safe_name(entry.name(), has_value) };
+        if matches!(fate, Fate::Used { .. }) {
+            self.used.insert(index);
+        }
         self.lines.insert(index, Line { key, value, fate });
     }
 

@@ -34,6 +34,7 @@ pub const SCHEMA: Schema = Schema {
     rules,
 };
 
+const REPLICATION_FACTOR: &str = "ingester.ring.replication_factor";
 const RING: RingKeys = RingKeys {
     component: "ingester",
     store: "ingester.ring.kvstore.store",
@@ -42,6 +43,7 @@ const RING: RingKeys = RingKeys {
     default_timeout: Duration::from_secs(60),
     default_period: Duration::from_secs(15),
     defaults_from: None,
+    replication: Some((REPLICATION_FACTOR, 3)),
 };
 
 /// Translates flags and Ansible variables.
@@ -50,6 +52,7 @@ fn alias(key: &str) -> Option<String> {
         "-ingester.ring.store" => Some(RING.store.to_string()),
         "-ingester.ring.heartbeat-timeout" => Some(RING.timeout.to_string()),
         "-ingester.ring.heartbeat-period" => Some(RING.period.to_string()),
+        "-ingester.ring.replication-factor" => Some(REPLICATION_FACTOR.to_string()),
         _ => dskit::flag(key).or_else(|| key.strip_prefix("mimir_").map(String::from)),
     }
 }
@@ -77,6 +80,10 @@ fn rules(matcher: &mut Matcher) {
     }
     if matcher.has("ingester.lifecycler auth_enabled") && matcher.has("blocks_storage") {
         matcher.warn(messages::LOOKS_LIKE, &["Cortex", "Mimir"]);
+    }
+    if matcher.switch("ingest_storage.enabled -ingest-storage.enabled") == Some(true) {
+        ring.replication = None;
+        matcher.keep("ingest_storage.enabled=true");
     }
     dskit::apply(matcher, &ring);
 }

@@ -22,6 +22,7 @@ mod valkey;
 mod values;
 
 pub use consul::tunes_only_wan;
+pub use dskit::quorum_warning;
 pub use identify::{Candidate, Identification, Signature};
 pub use matcher::{Dependency, Matcher, Ring, Schema, Source};
 pub use product::{BuiltInValue, Key, Product, Role};

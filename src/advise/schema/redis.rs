@@ -1,10 +1,11 @@
 //! Redis Cluster.
 //!
-//! Checked against `src/config.c` of redis/redis 7.4 to 8.0 (4f8cdc2). Keys that do not affect the answer are listed
-//! for Valkey and for later releases too. The images' own settings are from `entrypoint.sh` of OT-CONTAINER-KIT/redis
+//! Checked against `src/config.c` of redis/redis 8.12.2 (048c952b). Keys that do not affect the answer are listed for
+//! Valkey too. The images' own settings are from `entrypoint.sh` of OT-CONTAINER-KIT/redis
 //! and `redis-cluster.tmpl` of Grokzen/docker-redis-cluster.
 
 mod replicas;
+mod syntax;
 
 pub use replicas::{REPLICAS_FLAG, size_problem};
 
@@ -13,13 +14,16 @@ use super::matcher::{Matcher, Schema};
 use super::product::{Key, Product, built_in, ignored, milliseconds, sets};
 use super::values::{boolean, letters};
 use crate::advise::extract::{Layer, Program, Version};
-use crate::advise::messages::{self, CLIENTS, JOINING, NAME, OVERLOAD, SWITCH, UNRELATED, fill};
-use crate::advise::parse::Format;
+use crate::advise::messages::{self, CLIENTS, JOINING, NAME, OVERLOAD, SECRET, SWITCH, UNRELATED, fill};
+use crate::advise::parse::{Format, UNRESOLVED};
+use crate::text::escape_controls;
 
 const OPSTREE: &str = "opstree/redis";
 /// The script that created clusters before Redis 5.
 const TRIB: &str = "redis-trib.rb create";
 const GROKZEN: &str = "grokzen/redis-cluster";
+/// The maximum number of missing files that a warning names.
+const MAX_MISSING: usize = 12;
 
 pub const SIGNATURE: Signature = Signature {
     program: Program {
@@ -79,6 +83,7 @@ const KEYS: &[Key] = &[
     ignored("cluster-announce-tls-port", NAME),
     ignored("cluster-config-file", NAME),
     ignored("cluster-port", NAME),
+    ignored("cluster-bus-port-protected-mode", SECRET),
     ignored("cluster-blacklist-ttl", JOINING),
     ignored("cluster-link-sendbuf-limit", OVERLOAD),
     ignored("cluster-allow-replica-migration", UNRELATED),
@@ -86,6 +91,7 @@ const KEYS: &[Key] = &[
     ignored("cluster-config-save-behavior", UNRELATED),
     ignored("cluster-manual-failover-timeout", UNRELATED),
     ignored("cluster-migration-barrier", UNRELATED),
+    ignored("cluster-replica-priority", UNRELATED),
     ignored("cluster-slot-stats-enabled", UNRELATED),
 ];
 
@@ -147,6 +153,14 @@ pub fn shared_rules(matcher: &mut Matcher) {
     if lacks_file(matcher) {
         matcher.warn(messages::FILE_MISSING, &[]);
     }
+    let missing = &matcher.input.missing_includes;
+    if !missing.is_empty() {
+        let mut paths: Vec<_> = missing.iter().map(|path| escape_controls(&path.replace(UNRESOLVED, "…"))).collect();
+        paths.sort();
+        paths.dedup();
+        matcher.warn(messages::INCLUDE_MISSING, &[&messages::list(&paths, MAX_MISSING)]);
+    }
+    syntax::check(matcher);
 }
 
 /// Assumes the settings that a known image's startup script writes.
@@ -182,8 +196,7 @@ fn lacks_file(matcher: &Matcher) -> bool {
     let has_file = matcher.has(SIGNATURE.file_marks)
         || matcher.find("cluster-*").iter().any(|entry| entry.origin.layer == Layer::File);
     let is_elsewhere = !has_file && (passes_file || matcher.refers_to_file("*additionalRedisConfig"));
-    (is_elsewhere || matcher.has("include")) && !matcher.has("cluster-node-timeout")
-        || !has_file && matcher.lacks_mount()
+    is_elsewhere && !matcher.has("cluster-node-timeout") || !has_file && matcher.lacks_mount()
 }
 
 fn check_cluster_mode(matcher: &mut Matcher) {
@@ -193,12 +206,13 @@ fn check_cluster_mode(matcher: &mut Matcher) {
             --cluster=create SETUP_MODE=cluster redisCluster",
         );
     let is_whole = matcher.has(SIGNATURE.file_marks) || matcher.launches().next().is_some();
+    let lacks_include = !matcher.input.missing_includes.is_empty();
     let enabled = match matcher.switch("cluster-enabled") {
         Some(enabled) => enabled,
         None if is_implied || !is_whole => true,
         // A line mentions the key but was not understood. That line gets its own warning.
         None if matcher.mentions("cluster-enabled") => true,
-        None if matcher.has("cluster-*") || lacks_file(matcher) || matcher.is_incomplete() => {
+        None if matcher.has("cluster-*") || lacks_file(matcher) || lacks_include || matcher.is_incomplete() => {
             matcher.warn(messages::CLUSTER_MODE_ASSUMED, &[]);
             true
         }

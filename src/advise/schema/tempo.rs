@@ -7,7 +7,7 @@ use super::dskit::{self, RingKeys};
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
 use super::product::{BuiltInValue, Product, built_in};
-use crate::advise::extract::{Program, Version};
+use crate::advise::extract::{Program, Tool, Version};
 use crate::advise::messages;
 use crate::knob::joined;
 use crate::time::Duration;
@@ -47,6 +47,9 @@ pub const SCHEMA: Schema = Schema {
     rules,
 };
 
+/// The key in the values of the `tempo-distributed` chart, and in Tempo's own file.
+const REPLICATION_FACTOR: &str = "ingester.config.replication_factor ingester.lifecycler.ring.replication_factor";
+
 const INGESTERS: RingKeys = RingKeys {
     component: "ingester",
     store: "ingester.lifecycler.ring.kvstore.store",
@@ -55,6 +58,7 @@ const INGESTERS: RingKeys = RingKeys {
     default_timeout: Duration::from_secs(300),
     default_period: Duration::from_secs(5),
     defaults_from: None,
+    replication: Some((REPLICATION_FACTOR, 1)),
 };
 
 /// The ring keys of Tempo 3, which has live-stores instead of ingesters.
@@ -66,6 +70,7 @@ const LIVE_STORES: RingKeys = RingKeys {
     default_timeout: Duration::from_secs(60),
     default_period: Duration::from_secs(5),
     defaults_from: None,
+    replication: None,
 };
 
 fn rules(matcher: &mut Matcher) {
@@ -81,7 +86,12 @@ fn rules(matcher: &mut Matcher) {
     if has_ingesters {
         matcher.version = "2.10";
     }
-    dskit::apply(matcher, if has_ingesters { &INGESTERS } else { &LIVE_STORES });
+    let mut ring = if has_ingesters { INGESTERS } else { LIVE_STORES };
+    // The chart has its own default.
+    if has_ingesters && matcher.is_for(Tool::Helm) {
+        ring.replication = Some((REPLICATION_FACTOR, 3));
+    }
+    dskit::apply(matcher, &ring);
     check_target(matcher);
 }
 

@@ -1,6 +1,6 @@
 //! Valkey, which reads Redis's configuration.
 //!
-//! Checked against `src/config.c` of valkey-io/valkey 8.0 (55bbbe0). Valkey 9.1 adds `cluster-message-gossip-perc`.
+//! Checked against `src/config.c` of valkey-io/valkey 9.2.2 (c9494773).
 
 use super::identify::Signature;
 use super::matcher::{Matcher, Schema};
@@ -16,7 +16,14 @@ const SIGNATURE: Signature = Signature {
         commands: &["valkey-server", "valkey-cli --cluster"],
     },
     label: "Valkey",
-    marks: &["cluster-message-gossip-perc", "cluster-blacklist-ttl", "cluster-databases", "cluster-announce-client-*"],
+    marks: &[
+        "cluster-message-gossip-perc",
+        "cluster-blacklist-ttl",
+        "cluster-databases",
+        "cluster-announce-client-*",
+        "cluster-replica-priority",
+        "cluster-replica-no-failover=if-empty",
+    ],
     file_marks: "primaryauth primaryuser dual-channel-replication-enabled extended-redis-compatibility
         cluster-manual-failover-timeout",
     chart_marks: "kind=ValkeyCluster VALKEY_NODES VALKEY_CLUSTER_* valkey_cluster_*",

@@ -12,6 +12,8 @@ const OFF_AT_ZERO: [(&str, &str); 4] = [
     ("push-pull-interval", "anti-entropy"),
     ("indirect-checks", "indirect"),
 ];
+/// Valkey's value for `cluster-replica-no-failover` that stops only a replica without data. Simulated ones have data.
+pub const IF_EMPTY: &str = "if-empty";
 /// A name within this many edits of a key is a misspelling of it.
 const MAX_TYPOS: usize = 2;
 
@@ -29,6 +31,11 @@ pub fn convert(
         (Role::Wan, _) => if switch()? { "wan" } else { "lan" }.to_string(),
         (Role::Unless(_), _) => (!switch()?).to_string(),
         (Role::Milliseconds(_), _) => format!("{}ms", value.parse::<u64>().or(Err(messages::NOT_MILLISECONDS))?),
+        (_, Kind::Switch)
+            if product.name == "valkey" && knob == "no-failover" && value.eq_ignore_ascii_case(IF_EMPTY) =>
+        {
+            "false".to_string()
+        }
         (_, Kind::Switch) => switch()?.to_string(),
         (_, Kind::Time(..)) => go_duration(value).ok_or(messages::NOT_A_DURATION)?.to_string(),
         _ => value.parse::<f64>().map_or_else(|_| value.to_string(), |number| number.to_string()),

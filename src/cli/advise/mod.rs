@@ -55,6 +55,7 @@ fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> 
         limited_runs += run(stage, &mut study)?;
     }
     limits::note_count(limited_runs);
+    let findings = study.findings();
     Ok(Report {
         product: reading.product.name,
         label: reading.product.label,
@@ -67,8 +68,8 @@ fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> 
         pause: args.pause.to_string(),
         keys: &reading.lines,
         others: reading.others,
-        remarks: &reading.remarks,
-        findings: study.findings(),
+        remarks: reading.remarks.iter().chain(&findings.no_quorum).cloned().collect(),
+        findings,
         command: command(&crashes.setups[0], &crashes.until, runs),
     })
 }

@@ -28,7 +28,7 @@ pub struct Report<'a> {
     /// How many other settings the input has.
     pub others: usize,
     /// The warnings to print above the results.
-    pub remarks: &'a [String],
+    pub remarks: Vec<String>,
     #[serde(flatten)]
     pub findings: Findings,
     /// The `sweep` command line that reproduces the reported times.

@@ -88,6 +88,29 @@ fn redis_reports_the_failover_first_and_the_printed_sweep_reproduces_it() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn crashes_end_and_are_summarized_as_in_a_sweep() {
+    // The first fails over late. In the second, some runs never do.
+    for input in ["slow-ping.conf --nodes 12", "short-timeout.conf --nodes 6 --where continents"] {
+        let parse = |line: String| serde_json::from_str::<Value>(&lab(&(line + " --json")).unwrap()).unwrap();
+        let report = parse(format!("advise {input} --runs 10"));
+        let printed = report["command"].as_str().unwrap().replace("gossip-lab ", "");
+        let uncut = parse(printed.replace(" --until failover", ""));
+        let printed = parse(printed);
+        for metric in ["takeover", "detect_all"] {
+            assert_eq!([&printed[metric], &uncut[metric]], [&report["answer"][metric]; 2], "{input}: {metric}");
+        }
+        assert!(printed["seconds"]["min"].as_f64() < uncut["seconds"]["min"].as_f64(), "{input}");
+    }
+}
+
+#[test]
+fn a_lost_quorum_is_among_the_warnings() {
+    let text = advise("no-quorum.yaml").unwrap();
+    assert!(text.contains("warning: One crash makes writes fail: with a replication factor of 2,"), "{text}");
+}
+
+#[test]
 fn advice_for_serf_names_no_key_that_serf_lacks() {
     assert_eq!(json("no-such-key-c.json").unwrap()["advice"], Value::Null);
 }

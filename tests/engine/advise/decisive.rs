@@ -1,4 +1,5 @@
-//! The reader gives no answer for a decisive value that is invalid or unresolved, or that differs between a template's branches.
+//! The reader gives no answer for a decisive value that is invalid or unresolved, or for any value that differs between
+//! branches or nodes.
 
 use gossip_workshop::advise::{Config, File, Refusal};
 
@@ -42,7 +43,7 @@ fn an_invalid_decisive_value_is_refused_in_every_product() {
         "redis",
         "whose",
     );
-    assert!(read("cluster-ping-interval soon", Some("redis")).is_ok());
+    assert!(read("gossip_lan { gossip_interval = \"soon\" }", None).is_ok());
 }
 
 #[test]
@@ -60,7 +61,7 @@ fn a_script_that_edits_or_mentions_a_value_is_not_refused() {
 fn branches_must_agree_in_every_product() {
     for (product, line, [first, second]) in SETTINGS {
         let template = |other| line.replace('#', &format!("{{% if a %}}{first}{{% else %}}{other}{{% endif %}}"));
-        assert_refused(&template(second), product, &format!("{first} in one branch of this template and {second} in"));
+        assert_refused(&template(second), product, &format!("{first} in one branch and {second} in"));
         let knobs = |text: &str| read(text, Some(product)).unwrap().reading.knobs;
         assert_eq!(knobs(&template(first)), knobs(&line.replace('#', first)), "{line}");
     }
@@ -97,7 +98,7 @@ fn branches_must_agree_in_every_template_language() {
 fn a_branch_that_leaves_a_setting_out_has_its_default() {
     let template =
         |timeout| format!("cluster-enabled yes\n{{% if a %}}\ncluster-node-timeout {timeout}\n{{% endif %}}");
-    assert_refused(&template(5_000), "redis", "5000 in one branch of this template and 15000 in another");
+    assert_refused(&template(5_000), "redis", "5000 in one branch and 15000 in another");
     assert!(read(&template(15_000), None).is_ok());
 }
 
@@ -137,4 +138,121 @@ fn an_unresolved_decisive_value_is_refused_unless_it_has_a_default() {
     for text in ["cluster-node-timeout ${T:-5000}", "cluster-node-timeout 5000\ncluster-ping-interval $T"] {
         assert_eq!(read(text, Some("redis")).expect(text).reading.knobs["node-timeout"], "5s");
     }
+}
+
+#[test]
+fn branches_must_agree_on_every_setting_that_the_answer_uses() {
+    for (product, before, line, setting) in [
+        ("redis", "cluster-enabled yes", "cluster-replica-no-failover yes", "cluster-replica-no-failover"),
+        ("valkey", "cluster-enabled yes", "cluster-ping-interval 30000", "cluster-ping-interval"),
+        ("consul", "server = true", "gossip_lan { gossip_nodes = 5 }", "gossip_nodes"),
+        ("consul", "server = true", "encrypt = \"a\"", "encrypt"),
+        ("mimir", "memberlist:\n  gossip_nodes: 4", "  cluster_label: a", "memberlist.cluster_label"),
+        ("mimir", "blocks_storage: {}", "ingester: {ring: {heartbeat_period: 5s}}", "ingester.ring.heartbeat_period"),
+    ] {
+        let text = format!("{before}\n{{% if a %}}\n{line}\n{{% endif %}}\n");
+        assert_refused(&text, product, &format!("depends on {setting}, which is"));
+    }
+}
+
+#[test]
+fn the_branches_of_a_script_must_agree() {
+    for script in [
+        "if [ \"$ENV\" = production ]; then\n  START OTHER\nelse\n  START 1000\nfi",
+        "if a; then\n  START 1000\nelif b; then\n  START OTHER\nelse\n  echo no\nfi",
+        "case $ENV in\n  dev)\n    START 1000\n    ;;\n  # or else\n  prod) START OTHER ;;\n  stop) kill 1 ;;\nesac",
+        "if a; then echo 'KEY OTHER' >> r.conf; else echo 'KEY 1000' >> r.conf; fi\nredis-server r.conf",
+        "echo 'KEY 1000' > r.conf\n[ -n \"$A\" ] && echo 'KEY OTHER' >> r.conf\nredis-server r.conf",
+        "echo 'KEY 1000' > r.conf\nif a; then\n  echo 'KEY OTHER' >> r.conf\nfi\nredis-server r.conf",
+    ] {
+        let script = script.replace("START", "redis-server --cluster-enabled yes --KEY");
+        let script = script.replace("KEY", "cluster-node-timeout");
+        let embedded = format!("data:\n  start.sh: |\n    {}", script.replace('\n', "\n    "));
+        for text in [format!("#!/bin/sh\n{script}"), embedded] {
+            assert_refused(&text.replace("OTHER", "30000"), "redis", "Provide one node’s file");
+            assert_eq!(read(&text.replace("OTHER", "1000"), None).expect(&text).reading.knobs["node-timeout"], "1s");
+        }
+    }
+}
+
+#[test]
+fn a_branch_of_a_script_that_configures_no_node_is_not_compared() {
+    for script in [
+        "if [ $1 = start ]; then\n  redis-server --cluster-enabled yes --cluster-node-timeout 2000\nfi\n\
+         if [ $1 = create ]; then\n  redis-cli --cluster create $HOSTS --cluster-replicas 2\nfi",
+        "if [ ! -f r.conf ]; then\ncat > r.conf <<EOF\ncluster-enabled yes\ncluster-node-timeout 2000\nEOF\nfi\n\
+         redis-server r.conf",
+        "if [ -z \"$T\" ]; then\n  T=2000\nfi\nredis-server --cluster-enabled yes --cluster-node-timeout $T",
+    ] {
+        assert_eq!(read(&format!("#!/bin/sh\n{script}"), None).expect(script).reading.knobs["node-timeout"], "2s");
+    }
+}
+
+#[test]
+fn nodes_must_agree_however_they_are_launched() {
+    for nodes in [
+        "redis-server ON --KEY 1000\nredis-server ON --KEY OTHER",
+        "$SERVER ON --KEY 1000\n$SERVER ON --KEY OTHER",
+        "docker run redis ON --KEY OTHER\ndocker run redis ON --KEY 1000",
+        "services: {a: {image: redis, command: ON --KEY 1000}, b: {image: redis, command: ON --KEY OTHER}}",
+        "services: {a: {command: ON --KEY 1000}, b: {command: ON --KEY OTHER}, c: {command: ON --KEY 1000}}",
+        "services: {a: {image: redis, command: 'redis-server ON --KEY OTHER & redis-server ON --KEY 1000'}}",
+        "containers: [{image: redis, command: [redis-server], args: [ON, --KEY, OTHER]}]\n---\n\
+         containers: [{image: redis, command: [redis-server], args: [ON, --KEY, 1000]}]",
+        "data:\n  a.conf: \"cluster-enabled yes\\nKEY OTHER\"\n  b.conf: \"cluster-enabled yes\\nKEY 1000\"",
+    ] {
+        let nodes = nodes.replace("[ON", "[--cluster-enabled, yes").replace("ON", "--cluster-enabled yes");
+        let text = |other| nodes.replace("KEY", "cluster-node-timeout").replace("OTHER", other);
+        assert_refused(&text("30000"), "redis", "for one node and");
+        assert_eq!(read(&text("1000"), None).expect(&nodes).reading.knobs["node-timeout"], "1s");
+    }
+}
+
+#[test]
+fn a_node_that_leaves_a_setting_out_has_its_default() {
+    let redis = |flag| format!("redis-server --cluster-enabled yes {flag}\nredis-server --cluster-enabled yes");
+    assert_refused(&redis("--cluster-replica-no-failover yes"), "redis", "yes for one node and no for another");
+    assert!(read(&redis("--cluster-replica-no-failover no"), None).is_ok());
+    let consul = "services: {a: {image: consul, command: agent -dev}, b: {image: consul, command: agent}}";
+    assert_refused(consul, "consul", "for one node and");
+    let cassandra = "services: {a: {image: 'cassandra:4.1.3'}, b: {image: 'cassandra:5.0.9'}}";
+    assert_refused(cassandra, "cassandra", "depends on version");
+}
+
+#[test]
+fn containers_that_are_no_nodes_and_settings_of_the_whole_cluster_are_not_compared() {
+    const NODE: &str = "image: redis, command: redis-server --cluster-enabled yes --cluster-node-timeout 2000";
+    for other in [
+        "image: redis, command: redis-cli --cluster create a b c --cluster-replicas 1 --cluster-yes",
+        "image: redis",
+        &format!("{NODE} --cluster-announce-ip b, environment: [REDIS_CLUSTER_REPLICAS=2]"),
+    ] {
+        let text = format!("services: {{a: {{{NODE}}}, b: {{{other}}}}}");
+        assert_eq!(read(&text, None).expect(&text).reading.knobs["node-timeout"], "2s");
+    }
+    let mimir = "mimir -target=query-scheduler\nmimir -target=compactor JOIN\n\
+        mimir -target=ingester -ingester.ring.heartbeat-timeout=10m JOIN";
+    let mimir = mimir.replace("JOIN", "-memberlist.join=a -memberlist.cluster-label=b");
+    assert_eq!(read(&mimir, None).unwrap().ring.unwrap().heartbeat_timeout, 600.0);
+}
+
+#[test]
+fn a_later_file_overrides_the_same_service() {
+    let file = |name, image, timeout| {
+        let command = format!("redis-server --cluster-enabled yes --cluster-node-timeout {timeout}");
+        File::new(name, &format!("services:\n  a:\n    {image}\n    command: {command}"))
+    };
+    let files = [file("compose.yaml", "image: redis", 1_000), file("compose.prod.yaml", "", 2_000)];
+    assert_eq!(Config::read(&files, None).unwrap().reading.knobs["node-timeout"], "2s");
+}
+
+#[test]
+fn a_compose_anchor_is_no_node() {
+    let compose = |services: &str| {
+        let anchor = "x-node: &node\n  image: redis:7.2\n  command: --cluster-enabled yes --cluster-node-timeout 4000";
+        let services: String = services.split(' ').map(|name| format!("  {name}: {{<<: *node}}\n")).collect();
+        read(&format!("{anchor}\nservices:\n{services}"), None).unwrap().reading.remarks.concat()
+    };
+    assert!(compose("a b c").starts_with("The input runs only three nodes"));
+    assert_eq!(compose("a b"), "");
 }

@@ -80,7 +80,7 @@ fn a_line_that_is_not_understood_is_quoted_with_its_number() {
 #[test]
 fn comments_and_lines_that_were_read_get_no_warning() {
     for (product, text) in [
-        ("redis", "# cluster-node-timeout 15000\ncluster-enabled yes # not cluster-node-timeout"),
+        ("redis", "# cluster-node-timeout 15000\nredis-server --cluster-enabled yes # not cluster-node-timeout"),
         ("redis", "#sed -i 's/# cluster-node-timeout 15000/cluster-node-timeout 1/' r.conf"),
         ("redis", "T=4000\necho \"cluster-node-timeout $T\" >> r.conf"),
         ("redis", "command:\n  - redis-server\n  - --cluster-node-timeout\n  - '4000'"),

@@ -8,6 +8,7 @@ mod dependencies;
 mod installations;
 mod mentions;
 mod reader;
+mod redis_conf;
 
 /// A row of `expected.txt`, or a heading of `snippets.txt`.
 struct Case<'a> {

@@ -2,7 +2,7 @@
 
 use super::Case;
 use gossip_workshop::advise::products::PRODUCTS;
-use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, NETWORK_PROFILES, Question, Refusal, reading};
+use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, NETWORK_PROFILES, Question, Refusal, Study, reading};
 use gossip_workshop::registry;
 use gossip_workshop::time::Duration;
 
@@ -108,6 +108,36 @@ fn ring_timeouts_follow_the_defaults_and_precedence_of_the_product() {
     }
 }
 
+/// dskit's `Filter` needs `replication_factor / 2 + 1` healthy instances for each key.
+#[test]
+fn a_ring_that_one_crash_leaves_without_a_quorum_gets_a_warning() {
+    let loki = |factor| format!("memberlist: {{}}\ncommon: {{path_prefix: /loki, replication_factor: {factor}}}");
+    for (text, members, has_warning) in [
+        (loki(1).as_str(), 10, true),
+        (&loki(2), 10, true),
+        (&loki(3), 3, false),
+        (&loki(3), 2, true),
+        (&loki(4), 4, false),
+        (&loki(4), 3, true),
+        ("blocks_storage: {}\nstore_gateway: {sharding_ring: {replication_factor: 1}}", 3, false),
+        ("mimir -ingester.ring.replication-factor=2", 3, true),
+        ("mimir -ingester.ring.replication-factor=2 -ingest-storage.enabled=true", 3, false),
+        ("ingester: {max_block_duration: 5m}\nmemberlist: {}", 3, true),
+        ("helm install a grafana/tempo-distributed --version 1.9.0", 3, false),
+        ("live_store: {}\nmemberlist: {}", 2, false),
+    ] {
+        let config = read(text, None).unwrap();
+        let linked = read(&config.basis.settings.join("\n"), Some(config.reading.product.name)).unwrap();
+        for config in [config, linked] {
+            let question =
+                Question { reading: &config.reading, members, place: &NETWORK_PROFILES[0], pause: Duration::ZERO };
+            let warning = Study::new(&config, &question, 1).findings().no_quorum;
+            assert_eq!(warning.is_some(), has_warning, "{text} with {members}");
+            assert!(!config.reading.remarks.concat().contains("replication"), "{text}");
+        }
+    }
+}
+
 #[test]
 fn a_chosen_product_gets_only_its_own_settings() {
     let text = "loki: {structuredConfig: {memberlist: {gossip_nodes: 5}}}\ntempo: {memberlist: {gossip_nodes: 7}}";
@@ -179,13 +209,13 @@ fn a_truncated_file_is_read_or_rejected_with_a_reason() {
 #[ignore = "slow"]
 fn a_long_list_is_counted_instead_of_repeated() {
     let repeat = |line: &dyn Fn(u32) -> String| (1_000..1_800).map(line).collect::<String>();
-    let services = repeat(&|n| format!("  n{n}: {{command: --cluster-enabled yes --cluster-node-timeout {n}}}\n"));
+    let timeouts = repeat(&|n| format!("cluster-node-timeout {n}\n"));
     // Warnings truncate a key at its first digit, which may start a secret, so these keys use letters.
     let letters = |n: u32| n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'a')).collect::<String>();
     let unknown = repeat(&|n| format!("cluster-other-{} 1\n", letters(n)));
     let many = |file: &dyn Fn(u32) -> File| (0..800).map(file).collect::<Vec<_>>();
     for (files, expected) in [
-        (vec![File::new("", &format!("services:\n{services}"))], "800 different values, and only the last, 1799,"),
+        (vec![File::new("", &timeouts)], "800 different values, and only the last, 1799,"),
         (vec![File::new("", &unknown)], "and 788 more"),
         (many(&|n| File::new(&format!("{n}.yaml"), "a: [")), "Further files with syntax errors: 790."),
         (many(&|n| File::skipped(&format!("{n}.log"))), "and 750 more"),

@@ -322,7 +322,8 @@ export class Panel {
     const provenance = this.#provenance(asking);
     const isRefused = this.#sizeProblem !== '';
     const notFinal = provenance.isLink && asking.asked.origin?.tool ? say.linkNotFinal : '';
-    const notices = [this.#isOutdated ? say.corrected : '', notFinal, this.#comparisonError && say.noComparison(translated(this.#comparisonError))];
+    const noQuorum = translated(asking.step.told.no_quorum ?? '');
+    const notices = [this.#isOutdated ? say.corrected : '', notFinal, noQuorum, this.#comparisonError && say.noComparison(translated(this.#comparisonError))];
     return html`${basisView(asking.step, provenance, notices, products)}${assumptionsView(provenance.dependencies)}
       ${resultView(asking, this.#kept)}${dependenciesView(provenance.dependencies, provenance.isLink)}
       <details class="command"><summary>${say.command}</summary><code>${commandOf(asking)}</code></details>

@@ -19,8 +19,6 @@ export default {
     'Nicht aus dem Verzeichnis gelesen: #. Falls etwas davon den Cluster konfiguriert, gib es in der Eingabe mit Namen an.',
   'In the file named #: #': 'In der Datei #: #',
   'In an embedded file: #': 'In einer eingebetteten Datei: #',
-  'This is a template, and all branches of its conditions were read. Render it first for an exact answer.':
-    'Das ist eine Vorlage, und alle Zweige ihrer Bedingungen wurden gelesen. Rendere sie zuerst, um eine genaue Antwort zu erhalten.',
   'The input refers to a configuration file that it does not contain. Settings in that file were not applied.':
     'Die Eingabe verweist auf eine Konfigurationsdatei, die sie nicht enthält. Deren Einstellungen wurden nicht angewendet.',
   'The input refers to a configuration file that it does not contain. If that is alertmanager.yml, the answer is unaffected: gossip settings are --cluster flags.':
@@ -69,8 +67,25 @@ export default {
   'not in a section that # is known to read': 'nicht an einer Stelle, an der # es bekanntermaßen liest',
   'no release has this key; it is proposed in #': 'keine Version hat diesen Schlüssel; er ist in # vorgeschlagen',
   'its effect is not modeled': 'die Wirkung ist nicht modelliert',
-  'The answer depends on #, which is # in one branch of this template and # in another. Render the template first.':
-    'Die Antwort hängt von # ab: In einem Zweig dieser Vorlage ist der Wert #, in einem anderen #. Rendere sie zuerst.',
+  'The answer depends on #, which is # in one branch and # in another. Provide one node’s file or command line, as it is deployed.':
+    'Die Antwort hängt von # ab: In einem Zweig ist der Wert #, in einem anderen #. Gib die Datei oder Kommandozeile eines Knotens so an, wie sie im Einsatz ist.',
+  'The answer depends on #, which is # for one node and # for another. Provide one node’s file or command line.':
+    'Die Antwort hängt von # ab: Für einen Knoten ist der Wert #, für einen anderen #. Gib die Datei oder Kommandozeile eines Knotens an.',
+  'Included, but not in the input: #. Settings there were not applied, and may override those above the include.':
+    'Per include eingebunden, aber nicht in der Eingabe: #. Die Einstellungen dort wurden nicht angewendet und können die vor dem include überschreiben.',
+  '# would not start because of “#”: #.': '# würde wegen „#“ nicht starten: #.',
+  'a comment needs a line of its own that begins with a hash sign':
+    'ein Kommentar braucht eine eigene Zeile, die mit einer Raute beginnt',
+  'a quote is not closed, or text follows it without a space':
+    'ein Anführungszeichen wird nicht geschlossen, oder es folgt Text ohne Leerzeichen',
+  'the input misspells this key': 'dieser Schlüssel ist in der Eingabe falsch geschrieben',
+  'expected a space and exactly one value after the key':
+    'nach dem Schlüssel werden ein Leerzeichen und genau ein Wert erwartet',
+  'a whole number without a sign or leading zeros': 'eine ganze Zahl ohne Vorzeichen und führende Nullen',
+  'it is not allowed in cluster mode': 'im Cluster-Modus ist das nicht erlaubt',
+  'a size such as 100mb': 'eine Größe wie 100mb',
+  'One crash makes writes fail: with a replication factor of #, a write needs # of its ingesters, and the crash can leave it #.':
+    'Ein Absturz lässt Schreibzugriffe scheitern: Bei Replikationsfaktor # braucht ein Schreibzugriff # seiner Ingester, und nach dem Absturz bleiben ihm womöglich #.',
   'Gossip is on in only some branches of this template. Render the template first.':
     'Gossip ist nur in manchen Zweigen dieser Vorlage aktiv. Rendere sie zuerst.',
   'The answer depends on #, whose value cannot be used: #.':

@@ -17,8 +17,6 @@ export default {
     'No se leyó del directorio: #. Si alguno configura el clúster, añádelo a la entrada por su nombre.',
   'In the file named #: #': 'En el archivo #: #',
   'In an embedded file: #': 'En un archivo incrustado: #',
-  'This is a template, and all branches of its conditions were read. Render it first for an exact answer.':
-    'Es una plantilla y se leyeron todas las ramas de sus condiciones. Genera antes el archivo para obtener una respuesta exacta.',
   'The input refers to a configuration file that it does not contain. Settings in that file were not applied.':
     'La entrada remite a un archivo de configuración que no contiene. Sus ajustes no se aplicaron.',
   'The input refers to a configuration file that it does not contain. If that is alertmanager.yml, the answer is unaffected: gossip settings are --cluster flags.':
@@ -66,8 +64,24 @@ export default {
   'not in a section that # is known to read': 'no está donde se sabe que # lo lee',
   'no release has this key; it is proposed in #': 'ninguna versión tiene esta clave; se propone en #',
   'its effect is not modeled': 'su efecto no está modelado',
-  'The answer depends on #, which is # in one branch of this template and # in another. Render the template first.':
-    'La respuesta depende de #, que vale # en una rama de esta plantilla y # en otra. Genera antes el archivo.',
+  'The answer depends on #, which is # in one branch and # in another. Provide one node’s file or command line, as it is deployed.':
+    'La respuesta depende de #, que vale # en una rama y # en otra. Proporciona el archivo o la línea de comandos de un nodo, tal como se despliega.',
+  'The answer depends on #, which is # for one node and # for another. Provide one node’s file or command line.':
+    'La respuesta depende de #, que vale # en un nodo y # en otro. Proporciona el archivo o la línea de comandos de un nodo.',
+  'Included, but not in the input: #. Settings there were not applied, and may override those above the include.':
+    'Incluido, pero ausente de la entrada: #. Sus ajustes no se aplicaron y pueden reemplazar los anteriores al include.',
+  '# would not start because of “#”: #.': '# no arrancaría a causa de «#»: #.',
+  'a comment needs a line of its own that begins with a hash sign':
+    'un comentario necesita una línea propia que empiece por una almohadilla',
+  'a quote is not closed, or text follows it without a space':
+    'hay comillas sin cerrar, o las sigue texto sin un espacio',
+  'the input misspells this key': 'esta clave está mal escrita en la entrada',
+  'expected a space and exactly one value after the key': 'se esperaba un espacio y un único valor tras la clave',
+  'a whole number without a sign or leading zeros': 'un número entero sin signo ni ceros iniciales',
+  'it is not allowed in cluster mode': 'no está permitido en modo clúster',
+  'a size such as 100mb': 'un tamaño como 100mb',
+  'One crash makes writes fail: with a replication factor of #, a write needs # of its ingesters, and the crash can leave it #.':
+    'Una sola caída hace fallar escrituras: con un factor de replicación de #, una escritura necesita # de sus ingesters, y la caída puede dejarle #.',
   'Gossip is on in only some branches of this template. Render the template first.':
     'El gossip solo está activo en algunas ramas de esta plantilla. Genera antes el archivo.',
   'The answer depends on #, whose value cannot be used: #.':

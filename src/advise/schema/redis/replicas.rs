@@ -35,6 +35,7 @@ pub fn apply(matcher: &mut Matcher) {
         count.ok_or_else(|| fill(messages::OUT_OF_RANGE, &[&knob.kind.to_string()]))
     };
     let written = matcher.take(&paths, "replicas", &parse).map(|count| (count, None));
+    matcher.share(&paths);
     let creates = uses_trib || creation(&words).is_some() || has(&["addslots", "addslotsrange"]);
     let is_omitted = creates && !matcher.has(&paths) && !has(&[REPLICAS_FLAG]);
     let count = written.or_else(|| followers(matcher)).or(is_omitted.then_some((0, Some(messages::CREATED_WITHOUT))));

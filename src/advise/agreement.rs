@@ -1,0 +1,236 @@
+//! Refuses an input that can configure a node in more than one way.
+//!
+//! An answer assumes that all members share one configuration. So each branch of a template or a script, and each node
+//! that the input launches, is read on its own, and all must agree on every setting that the answer depends on.
+
+use super::config::Refusal;
+use super::extract::{Entry, File, Input, Program, extract};
+use super::messages::{self, fill};
+use super::parse::branches::{conditions, shell_conditions};
+use super::renderings::renderings;
+use super::schema::{Dependency, Identification, Matcher, REPLICAS_FLAG, Schema, Signature, Source};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The switch without which Redis and Valkey form no cluster.
+const CLUSTER_MODE: &str = "cluster-enabled";
+/// The number of nodes with differently written settings that are compared.
+const MAX_NODES: usize = 16;
+
+/// Matches inputs against the schema of one product.
+pub struct Reader<'a> {
+    pub schema: &'static Schema,
+    pub signatures: &'a [&'static Signature],
+    pub programs: &'a [Program],
+    pub is_excerpt: bool,
+}
+
+impl Reader<'_> {
+    pub fn run<'a>(&self, input: &'a Input) -> Matcher<'a> {
+        let found = Identification::new(input, self.signatures);
+        Matcher::run(self.schema, input, &|entry| !found.belongs_to_other(entry, self.program()), self.is_excerpt)
+    }
+
+    fn program(&self) -> &'static str {
+        self.schema.signature.program.name
+    }
+
+    /// Checks that all branches and nodes agree. `whole` has read all of them together.
+    ///
+    /// Returns one rendering of a template in which gossip is on, or `None` if there is none. Also fails if gossip is
+    /// off in another one, unless the user `has_chosen` the product.
+    pub fn check(&self, files: &[File], whole: &Matcher, has_chosen: bool) -> Result<Option<Input>, Refusal> {
+        let mut branches = Agreement::new(messages::BRANCHES_DIFFER, |_| false);
+        let mut agreed = None;
+        let mut can_be_off = false;
+        for rendering in renderings(files, &conditions) {
+            let input = extract(&rendering, self.programs)?;
+            // A condition around the whole file only decides whether the file exists.
+            if input.entries.is_empty() {
+                continue;
+            }
+            let branch = self.run(&input);
+            branch.invalid.clone().map_or(Ok(()), Err)?;
+            if is_off(&branch, whole) {
+                can_be_off = true;
+                continue;
+            }
+            branches.add(&branch)?;
+            self.check_nodes(&branch)?;
+            if agreed.is_none() {
+                self.check_scripts(&rendering, &branch)?;
+                agreed = Some(input);
+            }
+        }
+        if agreed.is_none() {
+            self.check_nodes(whole)?;
+            self.check_scripts(files, whole)?;
+        } else if can_be_off && !has_chosen {
+            let refusal = Refusal::new(messages::OFF_IN_BRANCH.into(), vec![self.schema.product.name]);
+            return Err(Refusal { off: true, ..refusal });
+        }
+        Ok(agreed)
+    }
+
+    /// Checks the branches of the shell conditions that mention a setting.
+    fn check_scripts(&self, files: &[File], whole: &Matcher) -> Result<(), String> {
+        let names: BTreeSet<_> = whole.used_entries().map(|(_, entry)| entry.name()).collect();
+        let deciding = |text: &str| {
+            let mut found = shell_conditions(text);
+            found.retain(|condition| names.iter().any(|name| text[condition.span.clone()].contains(name)));
+            found
+        };
+        let runs_command = |matcher: &Matcher| matcher.launches().any(|launch| !launch.is_image);
+        let lacks_file = |matcher: &Matcher| matcher.reading.remarks.iter().any(|it| it == messages::FILE_MISSING);
+        let mut branches = Agreement::new(messages::BRANCHES_DIFFER, |setting| setting == REPLICAS_FLAG);
+        for rendering in renderings(files, &deciding) {
+            let input = extract(&rendering, self.programs)?;
+            let branch = self.run(&input);
+            // A script also has branches that stop the product, keep an existing file or take a value from outside.
+            let starts_nothing = Identification::new(&input, self.signatures).candidates.is_empty()
+                || runs_command(whole) && !runs_command(&branch);
+            let is_unknown = branch.invalid.is_some() || lacks_file(&branch) && !lacks_file(whole);
+            if !starts_nothing && !is_unknown && !is_off(&branch, whole) {
+                branches.add(&branch)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Checks the nodes that the input launches, and the nodes' files that it embeds.
+    fn check_nodes(&self, whole: &Matcher) -> Result<(), String> {
+        // Only the node that creates a cluster names its replicas, and only some components use the ring.
+        let may_omit = |setting: &str| {
+            [REPLICAS_FLAG, "version"].contains(&setting) || setting.contains(".ring.") || setting.contains("heartbeat")
+        };
+        for nodes in [self.launched_nodes(whole), embedded_nodes(whole)] {
+            let mut agreement = Agreement::new(messages::NODES_DIFFER, may_omit);
+            for input in &nodes {
+                let node = self.run(input);
+                // A component that uses no ring, such as Mimir's query scheduler, does not join the others.
+                let is_outside = whole.has("memberlist.join_members") && !node.has("memberlist");
+                if !is_outside && !is_off(&node, whole) {
+                    node.invalid.clone().map_or(Ok(()), Err)?;
+                    agreement.add(&node)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the input as each launched node sees it: without the containers and commands of the other nodes.
+    fn launched_nodes(&self, whole: &Matcher) -> Vec<Input> {
+        let Input { sites, launches, .. } = whole.input;
+        let mut written = BTreeMap::<usize, Vec<String>>::new();
+        for (_, entry) in whole.used_entries() {
+            let Some(site) = entry.origin.site else { continue };
+            written.entry(site).or_default().push(assignment(entry));
+        }
+        let is_node = |site: &usize| sites.list[*site].server == Some(self.program()) || written.contains_key(site);
+        let mut nodes: BTreeSet<_> = (0..sites.list.len()).filter(is_node).collect();
+        let outer: BTreeSet<_> = nodes.iter().flat_map(|node| sites.around(Some(*node)).skip(1)).collect();
+        nodes.retain(|node| !outer.contains(node));
+        for launch in launches {
+            if let (Some(site), Some(version)) = (launch.site, launch.version) {
+                written.entry(site).or_default().push(version.to_string());
+            }
+        }
+        let texts = |node| sites.around(Some(node)).filter_map(|site| written.get(&site)).flatten().cloned().collect();
+        let view = |node| {
+            let own: Vec<_> = sites.around(Some(node)).collect();
+            let is_foreign = |site: usize| (nodes.contains(&site) || outer.contains(&site)) && !own.contains(&site);
+            let mut input = whole.input.clone();
+            input.entries.retain(|entry| !sites.around(entry.origin.site).any(is_foreign));
+            input.launches.retain(|launch| !sites.around(launch.site).any(is_foreign));
+            // The first image gives the version.
+            input.launches.sort_by_key(|launch| !launch.site.is_some_and(|site| own.contains(&site)));
+            input
+        };
+        distinct(nodes.iter().map(|node| (*node, texts(*node)))).into_iter().map(view).collect()
+    }
+}
+
+/// Returns the input with one redis.conf at a time, if it embeds several that turn cluster mode on, as a ConfigMap or a
+/// script with a file for each node does.
+fn embedded_nodes(whole: &Matcher) -> Vec<Input> {
+    let is_embedded: BTreeSet<_> =
+        whole.input.texts.iter().filter(|text| text.is_embedded).flat_map(|text| text.entries.clone()).collect();
+    let mut written = BTreeMap::<usize, Vec<String>>::new();
+    let mut documents = BTreeSet::new();
+    for (index, entry) in whole.used_entries() {
+        written.entry(entry.origin.document).or_default().push(assignment(entry));
+        if entry.name().eq_ignore_ascii_case(CLUSTER_MODE) && is_embedded.contains(&index) {
+            documents.insert(entry.origin.document);
+        }
+    }
+    let view = |own| {
+        let mut input = whole.input.clone();
+        input.entries.retain(|entry| entry.origin.document == own || !documents.contains(&entry.origin.document));
+        input
+    };
+    distinct(documents.iter().map(|document| (*document, written[document].clone()))).into_iter().map(view).collect()
+}
+
+fn assignment(entry: &Entry) -> String {
+    format!("{}={}", entry.name(), entry.value)
+}
+
+/// Returns one of the `nodes` for each way in which their settings are written, or none if there is only one way.
+fn distinct(nodes: impl Iterator<Item = (usize, Vec<String>)>) -> Vec<usize> {
+    let mut seen = BTreeSet::new();
+    let nodes: Vec<_> =
+        nodes.filter_map(|(node, written)| seen.insert(written).then_some(node)).take(MAX_NODES).collect();
+    if nodes.len() > 1 { nodes } else { Vec::new() }
+}
+
+/// Whether gossip is off in one `part` of the input. Cluster mode is assumed for an excerpt, but not for a part that
+/// leaves out the switch that another part has.
+fn is_off(part: &Matcher, whole: &Matcher) -> bool {
+    part.off.is_some() || whole.has(CLUSTER_MODE) && !part.has(CLUSTER_MODE)
+}
+
+/// Whether two readings agree on every setting.
+pub fn agree(one: &Matcher, other: &Matcher) -> bool {
+    let mut agreement = Agreement::new("", |_| false);
+    agreement.add(one).and(agreement.add(other)).is_ok()
+}
+
+/// The settings of several readings that agree.
+struct Agreement {
+    readings: Vec<Vec<Dependency>>,
+    /// The error message, with places for a setting and its two values.
+    message: &'static str,
+    /// Whether a reading may leave out a setting that another one has.
+    may_omit: fn(&str) -> bool,
+}
+
+impl Agreement {
+    fn new(message: &'static str, may_omit: fn(&str) -> bool) -> Self {
+        Self { readings: Vec::new(), message, may_omit }
+    }
+
+    /// Adds a reading. Fails if it differs from an earlier one.
+    fn add(&mut self, matcher: &Matcher) -> Result<(), String> {
+        let mut settings = matcher.depends_on.clone();
+        // The answer depends on a release or a chart only through the version that is modeled, and the other settings.
+        settings.retain(|it| it.setting != "chart");
+        settings.iter_mut().filter(|it| it.setting == "version").for_each(|it| it.value = matcher.version.into());
+        if let Some(message) = self.readings.iter().find_map(|earlier| self.difference(earlier, &settings)) {
+            return Err(message);
+        }
+        if !self.readings.contains(&settings) {
+            self.readings.push(settings);
+        }
+        Ok(())
+    }
+
+    fn difference(&self, first: &[Dependency], second: &[Dependency]) -> Option<String> {
+        first.iter().chain(second).find_map(|Dependency { setting, .. }| {
+            let [one, other] = [first, second].map(|settings| {
+                let found = settings.iter().find(|it| it.setting == *setting);
+                found.cloned().unwrap_or_else(|| Dependency::new(setting, "\"\"", false))
+            });
+            let is_omitted = [one.source, other.source].contains(&Source::Assumed) && (self.may_omit)(setting);
+            (!is_omitted && !one.has_value_of(&other)).then(|| fill(self.message, &[setting, &one.value, &other.value]))
+        })
+    }
+}

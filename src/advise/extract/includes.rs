@@ -1,0 +1,69 @@
+//! Follows the `include` directives of redis.conf, within the input. Nothing is read from disk.
+
+use super::File;
+use super::entry::Entry;
+use super::programs::base_name;
+use super::walker::{Input, NamedText};
+use crate::advise::parse::Format;
+use std::collections::BTreeMap;
+
+/// The number of `include` directives that are followed. Any further ones count as missing.
+const MAX_INCLUDES: usize = 100;
+
+/// Gives the entries of each included file the precedence of their `include`, and lists the files that are missing.
+pub fn follow(input: &mut Input) {
+    let mut included = BTreeMap::new();
+    let mut is_included = vec![false; input.entries.len()];
+    let includes = input.entries.iter().enumerate().filter(|(_, entry)| is_include(entry));
+    for (count, (index, entry)) in includes.enumerate() {
+        let texts = if count < MAX_INCLUDES { targets(input, entry) } else { Vec::new() };
+        if texts.is_empty() {
+            input.missing_includes.push(entry.value.clone());
+        } else {
+            let entries = Vec::from_iter(texts.into_iter().flat_map(|text| text.entries.clone()));
+            entries.iter().for_each(|index| is_included[*index] = true);
+            included.insert(index, entries);
+        }
+    }
+    // Go backward, so that a file that is included twice counts where it is included last, and a cycle ends.
+    let mut pending = Vec::from_iter(0..input.entries.len());
+    pending.sort_by_key(|index| !is_included[*index]);
+    let mut is_placed = vec![false; input.entries.len()];
+    let mut position = input.entries.len();
+    while let Some(index) = pending.pop() {
+        if std::mem::replace(&mut is_placed[index], true) {
+            continue;
+        }
+        position -= 1;
+        input.entries[index].position = position;
+        for inner in included.remove(&index).unwrap_or_default() {
+            input.entries[inner].origin.document = input.entries[index].origin.document;
+            pending.push(inner);
+        }
+    }
+}
+
+fn is_include(entry: &Entry) -> bool {
+    let is_directive = entry.origin.format == Format::Lines && entry.name().eq_ignore_ascii_case("include");
+    let is_flag = entry.name() == "--include" && entry.origin.program.is_some();
+    is_directive || is_flag
+}
+
+/// Returns the files that `include` names, in lexical order. The input has no directories, so only names are compared.
+fn targets<'a>(input: &'a Input, include: &Entry) -> Vec<&'a NamedText> {
+    let pattern = base_name(&include.value);
+    let is_named = |text: &&NamedText| {
+        let name = File::rendered_name(base_name(&text.name));
+        match pattern.split_once('*') {
+            _ if name.is_empty() => false,
+            Some((start, end)) => name.strip_prefix(start).is_some_and(|rest| rest.ends_with(end)),
+            None => name == pattern,
+        }
+    };
+    // A file that has this very directive is not the one that it means, whatever its name.
+    let is_same = |entry: &Entry| is_include(entry) && entry.value == include.value;
+    let is_other = |text: &&NamedText| !input.entries[text.entries.clone()].iter().any(is_same);
+    let mut texts: Vec<_> = input.texts.iter().filter(is_named).filter(is_other).collect();
+    texts.sort_by_key(|text| &text.name);
+    texts
+}
