@@ -45,12 +45,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             RareEvent::Refused { node, process_epoch, by } => self.report_refusal(node, process_epoch, by),
             RareEvent::Stop(node, command) => {
                 self.stop(node, NodeEvent::Killed);
-                self.after_command(command);
+                self.after_rolling_step(node, command);
             }
             RareEvent::Start(node, how, command) => {
                 self.starts_due -= 1;
                 self.start(node, how);
-                self.after_command(command);
+                self.after_rolling_step(node, command);
             }
             RareEvent::Tcp(event) => self.run_tcp_event(event),
             RareEvent::TimedOut { node, process_epoch, peer } => self.report_timeout(node, process_epoch, peer),

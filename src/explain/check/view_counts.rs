@@ -57,6 +57,8 @@ pub(crate) struct ViewCounts {
     pub counts_rings: bool,
     /// For each node whose view is checked, one member that demonstrates each kind of [`Evidence`], if any does.
     examples: Vec<Option<[Option<NodeId>; 2]>>,
+    /// For each node, the lowest subject whose status it has changed since its examples were last the lowest ones.
+    lowest_changed: Vec<Option<NodeId>>,
 }
 
 /// Returns whether `node` has a ring with `subject` in it, but has yet to hear from `subject` itself.
@@ -75,8 +77,9 @@ impl ViewCounts {
     ) -> Self {
         let mut is_subject = vec![false; world.settings().nodes as usize];
         subjects.iter().for_each(|subject| is_subject[subject.index()] = true);
+        let (examples, lowest_changed) = (Vec::new(), vec![None; is_subject.len()]);
         let mut view_counts =
-            Self { expected, observers, subjects, is_subject, counts_rings: false, examples: Vec::new() };
+            Self { expected, observers, subjects, is_subject, counts_rings: false, examples, lowest_changed };
         let candidates = EVIDENCE.map(|evidence| view_counts.candidates(world, sides, evidence));
         let ask = |node: NodeId| {
             let is_asked = observers != Observers::Others
@@ -172,17 +175,64 @@ impl ViewCounts {
     pub fn update(&mut self, world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
         let is_subject = self.is_subject.get(subject.index()) == Some(&true);
         let Some(mut examples) = self.examples[node.index()].filter(|_| is_subject) else { return false };
+        let lowest_changed = &mut self.lowest_changed[node.index()];
+        *lowest_changed = Some(lowest_changed.unwrap_or(subject).min(subject));
         for (evidence, example) in EVIDENCE.into_iter().zip(&mut examples) {
             let shows = |subject: &NodeId| self.shows(world, sides, evidence, node, *subject);
             if example.is_none() {
                 *example = Some(subject).filter(shows);
             } else if *example == Some(subject) {
-                let (before, after) = self.subjects.split_at(self.subjects.partition_point(|other| *other < subject));
-                *example = after.iter().chain(before).copied().find(shows);
+                *example = self.next_example(world, sides, evidence, node, subject);
             }
         }
         let old = self.answer(node);
         self.examples[node.index()] = Some(examples);
         self.answer(node) != old
+    }
+
+    /// Returns the first subject from `start` on, wrapping around, for which `node` shows `evidence`.
+    fn next_example(
+        &self,
+        world: &dyn World,
+        sides: &Sides,
+        evidence: Evidence,
+        node: NodeId,
+        start: NodeId,
+    ) -> Option<NodeId> {
+        // If all nodes are subjects, the census quickly rules out those that everyone considers alive.
+        let census = if self.observers == Observers::Everyone { world.census() } else { None };
+        let (status_counts, up) = (census.as_ref().map_or(&[][..], |census| census.by_member()), world.tally().up);
+        let is_disputed =
+            |subject: &NodeId| status_counts.get(subject.index()).is_none_or(|counts| counts.of(Belief::Alive) < up);
+        let (before, after) = self.subjects.split_at(self.subjects.partition_point(|subject| *subject < start));
+        let mut disputed = after.iter().chain(before).copied().filter(is_disputed);
+        disputed.find(|subject| self.shows(world, sides, evidence, node, *subject))
+    }
+
+    /// Takes account of the stop or start of `member`, where all running nodes are subjects. As in [`Self::new`], each
+    /// example is then the lowest one, because it decides which obstacle a stuck question names.
+    pub fn follow_process(&mut self, world: &dyn World, sides: &Sides, member: NodeId) {
+        let is_subject = world.is_running(member);
+        self.is_subject[member.index()] = is_subject;
+        match self.subjects.binary_search(&member) {
+            Ok(index) if !is_subject => _ = self.subjects.remove(index),
+            Err(index) if is_subject => self.subjects.insert(index, member),
+            _ => {}
+        }
+        // A new process has a new view, which is searched from the start.
+        self.examples[member.index()] = world.is_up(member).then_some([Some(NodeId::new(1)); 2]);
+        for node in world.nodes() {
+            let lowest_changed = self.lowest_changed[node.index()].take().unwrap_or(member).min(member);
+            let Some(examples) = self.examples[node.index()] else { continue };
+            let lowest_example = |evidence: Evidence| {
+                let shows = |subject: &NodeId| self.shows(world, sides, evidence, node, *subject);
+                let Some(example) = examples[evidence as usize] else {
+                    return is_subject.then_some(member).filter(shows);
+                };
+                let first = self.subjects.partition_point(|subject| *subject < example.min(lowest_changed));
+                self.subjects[first..].iter().copied().find(shows)
+            };
+            self.examples[node.index()] = Some(EVIDENCE.map(lowest_example));
+        }
     }
 }

@@ -208,8 +208,9 @@ impl Question {
     fn is_action_under_way(&self, world: &dyn World) -> bool {
         let QuestionSpec { earliest_end, action, subjects, .. } = &self.spec;
         let is_down = |node: &NodeId| world.truth(*node) == Truth::Crashed;
+        // The nodes of a rolling restart's last batch are at the end of the list.
         world.now() < *earliest_end
-            || world.now() == *earliest_end && *action == QuestionAction::Rolling && subjects.iter().any(is_down)
+            || world.now() == *earliest_end && *action == QuestionAction::Rolling && subjects.iter().rev().any(is_down)
     }
 
     /// Updates which nodes meet the tracked condition, after a handler or a command has run.
@@ -258,9 +259,14 @@ impl Question {
 
     fn update(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         let node = activity.node;
-        let finding = match !self.drop_failed_candidates(world, activity) && activity.is_local {
-            true => self.tracker.check(world, sides, node, self.evaluation.answers[node.index()], activity.notes),
-            false => Finding::EvaluateAgain,
+        let finding = if self.drop_failed_candidates(world, activity) {
+            Finding::EvaluateAgain
+        } else if activity.is_local {
+            self.tracker.check(world, sides, node, self.evaluation.answers[node.index()], activity.notes)
+        } else if let Some(rolling_node) = activity.rolling_node {
+            self.tracker.check_rolling_step(&self.spec.goal, world, sides, rolling_node)
+        } else {
+            Finding::EvaluateAgain
         };
         match finding {
             Finding::Answer(answer, subject) if answer != self.evaluation.answers[node.index()] => {
@@ -271,6 +277,7 @@ impl Question {
                     self.evaluation = self.tracker.judge(&self.spec.goal, world, sides, &self.evaluation);
                 }
             }
+            Finding::Answers(answers) => self.set_answers(world, sides, activity, answers),
             Finding::EvaluateAgain => {
                 let old = std::mem::take(&mut self.evaluation.answers);
                 (self.tracker, self.evaluation) = Tracker::start(&self.spec, world, sides);
@@ -296,6 +303,26 @@ impl Question {
             let awareness = self.awareness(world, sides, &self.evaluation.answers);
             let uninformed = awareness::uninformed(&self.evaluation.answers, &awareness);
             self.final_count = Some((world.now(), [self.evaluation.yes - uninformed, self.evaluation.total]));
+        }
+    }
+
+    fn set_answers(
+        &mut self,
+        world: &dyn World,
+        sides: &Sides,
+        activity: &Activity<'_>,
+        answers: Vec<(NodeId, NodeAnswer)>,
+    ) {
+        for (node, answer) in answers {
+            if answer != self.evaluation.answers[node.index()] {
+                self.evaluation.set(sides, node, answer);
+                self.record_change(world, activity, node, None);
+            }
+        }
+        // Judging checks every node, so do it only if the cluster has gained or lost its convergence.
+        let is_unanimous = self.evaluation.total > 0 && self.evaluation.yes == self.evaluation.total;
+        if is_unanimous != (self.evaluation.convergence == Convergence::Answered) {
+            self.evaluation = self.tracker.judge(&self.spec.goal, world, sides, &self.evaluation);
         }
     }
 

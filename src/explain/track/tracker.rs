@@ -35,11 +35,13 @@ pub(super) enum Tracker {
     Idle,
 }
 
-/// How a handler has changed which nodes meet the tracked condition.
+/// How an activity has changed which nodes meet the tracked condition.
 pub(super) enum Finding {
     Nothing,
     /// The handler's node now has this answer. Includes the peer whose status change caused it, if any.
     Answer(NodeAnswer, Option<NodeId>),
+    /// A step of a rolling restart has left these nodes, in ascending order, with these answers.
+    Answers(Vec<(NodeId, NodeAnswer)>),
     /// Any node may be affected, so all must be checked again.
     EvaluateAgain,
 }
@@ -163,6 +165,32 @@ impl Tracker {
             ),
             Self::Replicas(watches) => evaluate_if(watches.iter().any(|watch| watch.has_changed(world, node))),
             Self::Idle => Finding::Nothing,
+        }
+    }
+
+    /// Checks how the tracked condition has changed after a rolling restart has stopped or started `node`.
+    pub fn check_rolling_step(&mut self, goal: &Goal, world: &dyn World, sides: &Sides, node: NodeId) -> Finding {
+        match (goal, self) {
+            (Goal::Members, Self::Beliefs(view_counts)) => {
+                view_counts.follow_process(world, sides, node);
+                let answer = |node| if world.is_up(node) { view_counts.answer(node) } else { NodeAnswer::Down };
+                Finding::Answers(world.nodes().map(|node| (node, answer(node))).collect())
+            }
+            (Goal::Updates(_), Self::Updates(updates, purged)) => {
+                // In these cases, one node's process bears on the answers of others.
+                let has_recipients = updates.iter().any(|update| world.recipients(*update).is_some());
+                if has_recipients || world.leadership(node).is_some() || spread::count_purged(world, updates) != *purged
+                {
+                    return Finding::EvaluateAgain;
+                }
+                let answer = match world.is_up(node) {
+                    false => NodeAnswer::Down,
+                    true if updates.is_empty() => NodeAnswer::Unasked,
+                    true => NodeAnswer::of(spread::has_updates(world, node, updates)),
+                };
+                Finding::Answers(vec![(node, answer)])
+            }
+            _ => Finding::EvaluateAgain,
         }
     }
 

@@ -30,6 +30,8 @@ pub(crate) struct Activity<'a> {
     pub node: NodeId,
     /// Whether only the state of `node` can have changed. `false` after a command, or if a node has stopped.
     pub is_local: bool,
+    /// The node that a step of a rolling restart has just stopped or started. No other node's state has changed.
+    pub rolling_node: Option<NodeId>,
     pub notes: &'a [(NodeId, Note)],
     pub replies: &'a [(NodeId, CommandReply)],
     /// The command that a node has handled, if any.
@@ -87,6 +89,7 @@ pub(in crate::sim) struct Monitoring<S> {
     pub command: CurrentCommand,
     pub executors: Vec<NodeId>,
     pub has_node_stopped: bool,
+    rolling_node: Option<NodeId>,
     wants_every_handler: bool,
     /// Every reply so far, if `log_replies` was called. Clones of the run do not inherit the log.
     #[cfg(feature = "cli")]
@@ -102,6 +105,7 @@ impl<S: 'static> Monitoring<S> {
             command: CurrentCommand::default(),
             executors: Vec::new(),
             has_node_stopped: false,
+            rolling_node: None,
             wants_every_handler,
             #[cfg(feature = "cli")]
             reply_log: None,
@@ -155,6 +159,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.notify_monitor(NodeId::NOBODY, Input::Command(command));
     }
 
+    /// Notifies the monitor that the rolling restart with the index `command` has stopped or started `node`.
+    pub(in crate::sim) fn after_rolling_step(&mut self, node: NodeId, command: usize) {
+        if let Some(monitoring) = &mut self.monitoring {
+            monitoring.rolling_node = Some(node);
+        }
+        self.after_command(command);
+    }
+
     /// Notifies the monitor that a handler has run. Call this after the handler's effects have been applied.
     #[inline(always)]
     pub(in crate::sim) fn after_handler(&mut self, node: NodeId, input: Input<P::Timer, Received>) {
@@ -178,6 +190,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             }
         }
         let command = std::mem::take(&mut monitoring.command);
+        let rolling_node = monitoring.rolling_node.take();
         let Monitoring { monitor, notes, replies, executors, has_node_stopped, wants_every_handler, .. } =
             &mut *monitoring;
         let run = &*self;
@@ -189,7 +202,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             Input::Command(command) => Input::Command(command),
         };
         let is_local = !std::mem::take(has_node_stopped) && node != NodeId::NOBODY;
-        let activity = Activity { node, is_local, notes, replies, command, executors, input: &input };
+        let activity = Activity { node, is_local, rolling_node, notes, replies, command, executors, input: &input };
         *wants_every_handler = monitor.observe(run, &activity);
         notes.clear();
         replies.clear();

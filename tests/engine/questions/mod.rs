@@ -11,6 +11,7 @@ mod own_steps;
 mod random;
 mod record;
 mod ring;
+mod rolling;
 mod staged_join;
 mod steps;
 
