@@ -11,6 +11,11 @@ pub trait MembershipChanges {
         None
     }
 
+    /// Returns the node that assigns the shares of the ring, if one must commit each join.
+    fn claimant(&self) -> Option<NodeId> {
+        None
+    }
+
     /// Returns what this node's ring says about the join of `joiner`, if a claimant must commit each join.
     fn join_plan(&self, joiner: NodeId) -> Option<JoinPlan> {
         None
@@ -71,8 +76,6 @@ pub struct PendingLeave {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct JoinPlan {
-    /// The node that assigns the shares of the ring.
-    pub claimant: NodeId,
     /// The number of members that must have seen the join.
     pub required: u32,
     /// How many of them are known to have seen it, until it is committed.

@@ -34,8 +34,9 @@ impl Newcomer {
         if self.awaits_ring
             && activity.is_local
             && activity.node != self.node
-            && let Some(plan) = world.membership_changes(activity.node).join_plan(self.node)
-            && plan.claimant == activity.node
+            && let changes = world.membership_changes(activity.node)
+            && changes.claimant() == Some(activity.node)
+            && let Some(plan) = changes.join_plan(self.node)
             && !plan.is_committed
         {
             self.members_awaited = Some(plan.required);

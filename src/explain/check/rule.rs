@@ -16,12 +16,11 @@ const REJOIN_MICROS: f64 = 2e6;
 /// Returns whether any action can bring up a rule under the current settings.
 pub(crate) fn has_rules(world: &dyn World) -> bool {
     let mechanisms = world.mechanisms();
-    let first = NodeId::new(1);
     mechanisms.pull_fanout.is_some()
         || mechanisms.retransmit_limit.is_some()
         || merge_rule(world) == Some("last-writer")
         || world.has_shards()
-        || world.membership_changes(first).join_plan(first).is_some()
+        || world.membership_changes(NodeId::new(1)).claimant().is_some()
 }
 
 /// What a rule needs to know about the time since the latest command.
@@ -159,11 +158,9 @@ fn storm(world: &dyn World, rolling: &RollingProgress, limit: u32, since: &Since
 }
 
 fn ring_agreement(world: &dyn World, Newcomer { node, contact, members_awaited, .. }: Newcomer) -> Option<Rule> {
-    let claimant = world.membership_changes(contact).join_plan(node)?.claimant;
-    let plan = world
-        .membership_changes(claimant)
-        .join_plan(node)
-        .filter(|plan| plan.claimant == claimant && plan.required > 1)?;
+    let claimant = world.membership_changes(contact).claimant()?;
+    let changes = world.membership_changes(claimant);
+    let plan = changes.join_plan(node).filter(|plan| changes.claimant() == Some(claimant) && plan.required > 1)?;
     // The commit can add or remove other members too.
     let (required, confirmed) =
         if plan.is_committed { (members_awaited?, members_awaited?) } else { (plan.required, plan.confirmed) };

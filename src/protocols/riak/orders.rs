@@ -111,7 +111,7 @@ impl Riak {
 
     fn plan(&self, node: &mut Node, subject: NodeId, change: Change) -> Rc<str> {
         let status = node.ring.status(subject);
-        let is_member = (Status::Leaving..=Status::Down).contains(&status);
+        let is_member = status.is_member();
         if !is_member {
             return format!("Node {subject} is not a member of the cluster.").into();
         }

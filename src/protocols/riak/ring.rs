@@ -36,6 +36,13 @@ pub enum Status {
     Invalid,
 }
 
+impl Status {
+    /// Returns whether a node with this status belongs to the cluster, even if it is marked down.
+    pub fn is_member(self) -> bool {
+        (Self::Leaving..=Self::Down).contains(&self)
+    }
+}
+
 impl fmt::Display for Status {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
@@ -148,7 +155,7 @@ impl Document {
 
     /// Returns all members, including those marked down (`all_members`).
     pub fn all(&self) -> Vec<NodeId> {
-        self.with(|status| (Status::Leaving..=Status::Down).contains(&status))
+        self.with(Status::is_member)
     }
 
     /// Sets the status of `subject`, as a change made by the node `by`.
@@ -224,7 +231,7 @@ impl Document {
     /// Returns whether this ring's ownership wins over that of `theirs`. The later one wins. If they are concurrent,
     /// prefers a claimant that is still a member, and then the smaller claimant ID.
     fn leads(&self, theirs: &Self, members: &[Member]) -> bool {
-        let is_member = |node: NodeId| (Status::Leaving..=Status::Down).contains(&members[node.index()].status);
+        let is_member = |node: NodeId| members[node.index()].status.is_member();
         match self.claims.partial_cmp(&theirs.claims) {
             Some(Ordering::Equal) if self.claimant == theirs.claimant => true,
             Some(Ordering::Greater) => true,
