@@ -108,18 +108,21 @@ impl Links {
         self.opening.remove(to)
     }
 
-    /// Returns those of `nodes` whose link was created before `before`. Excludes links that are down or refused, which
-    /// are about to be reopened.
-    pub fn older(&self, nodes: NodeSet, before: Millis) -> NodeSet {
-        nodes
-            - (self.missing - self.lost)
-            - self.young.iter().filter(|link| link.since >= before).map(Link::to).collect()
+    /// Returns whether the link to `to` was created before `before`. A link that is down or refused is not, because it
+    /// is about to be reopened.
+    pub fn is_older(&self, to: NodeId, before: Millis) -> bool {
+        !matches!(self.state(to), State::Down | State::Refused)
+            && !self.index_of(to).is_ok_and(|index| self.young[index].since >= before)
     }
 
     /// Returns the nodes to leave out of gossip: those without an address, and those with neither a link nor slots.
-    /// `masters` are the nodes with slots.
-    pub fn excluded_from_gossip(&self, masters: NodeSet) -> NodeSet {
-        (self.missing - masters) | self.lost
+    /// `owners` are the nodes with slots.
+    #[inline]
+    pub fn excluded_from_gossip(&self, owners: &NodeSet) -> NodeSet {
+        let mut excluded = self.missing;
+        excluded -= owners;
+        excluded |= &self.lost;
+        excluded
     }
 
     /// Sets the state of the link to `to` as of time `since`, and discards its buffered messages.
@@ -165,7 +168,7 @@ impl Links {
     }
 
     /// Reopens missing links and retransmits unanswered SYNs. Calls `ask` for each SYN to send.
-    pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, ask: impl FnMut(NodeId)) {
+    pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, mut ask: impl FnMut(NodeId)) {
         self.young.retain(|link| self.opening.contains(link.to()) || now.saturating_sub(link.since) <= timeout);
         if self.young.is_empty() && self.missing.is_empty() {
             self.young.shrink_to_fit();
@@ -173,18 +176,20 @@ impl Links {
         }
         let turns = self.refused.count().div_ceil(MAX_RETRIES_PER_CRON).max(1);
         let in_turn = self.refused.iter().skip((turns - 1 - turn % turns) as usize).step_by(turns as usize);
-        let mut asked =
-            (self.missing - self.refused - self.lost) | (in_turn.collect::<NodeSet>() - self.throttle.skipped);
-        asked.iter().for_each(|to| self.set(to, State::Opening, now));
+        let mut due = self.missing;
+        due -= &self.refused;
+        due -= &self.lost;
+        in_turn.filter(|to| !self.throttle.skipped.contains(*to)).for_each(|to| due.insert(to));
+        due.iter().for_each(|to| self.set(to, State::Opening, now));
         for link in &mut self.young {
             let waited = Duration::from_millis(now.saturating_sub(link.since).into());
-            if self.opening.contains(link.to()) && waited >= Connection::next_syn(link.tries) {
-                link.tries += 1;
-                asked.insert(link.to());
+            let is_retry_due = self.opening.contains(link.to()) && waited >= Connection::next_syn(link.tries);
+            link.tries += u8::from(is_retry_due);
+            if is_retry_due || due.contains(link.to()) {
+                ask(link.to());
             }
         }
         shrink(&mut self.young);
-        asked.iter().for_each(ask);
     }
 
     /// Returns the approximate heap size in bytes.

@@ -2,13 +2,19 @@
 
 use super::MAX_NODES;
 use crate::protocol::NodeId;
-use std::ops::{BitAnd, BitOr, Sub};
+use std::ops::{BitAnd, BitOr, BitOrAssign, Sub, SubAssign};
 
 const WORDS: usize = MAX_NODES as usize / 64 + 1;
 
 /// A set of nodes. It can also hold `NodeId::NOBODY`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct NodeSet([u64; WORDS]);
+///
+/// It has room for the largest cluster, so in a small one, a copy costs far more than an operation in place.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct NodeSet {
+    words: [u64; WORDS],
+    /// The words from this index on are all zero.
+    used: usize,
+}
 
 /// Returns the index of the word that holds a node's bit, and the mask for that bit.
 #[inline]
@@ -20,7 +26,7 @@ impl NodeSet {
     #[inline]
     pub fn contains(&self, node: NodeId) -> bool {
         let (word, bit) = index_of(node);
-        self.0[word] & bit > 0
+        self.words[word] & bit > 0
     }
 
     #[inline]
@@ -31,8 +37,9 @@ impl NodeSet {
     /// Removes `node`, and returns whether it was in the set.
     #[inline]
     pub fn remove(&mut self, node: NodeId) -> bool {
-        let was_in = self.contains(node);
-        self.set(node, false);
+        let (word, bit) = index_of(node);
+        let was_in = self.words[word] & bit > 0;
+        self.words[word] &= !bit;
         was_in
     }
 
@@ -40,32 +47,34 @@ impl NodeSet {
     #[inline]
     pub fn set(&mut self, node: NodeId, is_in: bool) {
         let (word, bit) = index_of(node);
-        self.0[word] = self.0[word] & !bit | if is_in { bit } else { 0 };
+        self.words[word] = self.words[word] & !bit | if is_in { bit } else { 0 };
+        self.used = self.used.max(word + 1);
     }
 
     /// Returns the number of nodes in the set.
     pub fn count(&self) -> u32 {
-        self.0.iter().filter(|bits| **bits > 0).map(|bits| bits.count_ones()).sum()
+        self.words[..self.used].iter().filter(|bits| **bits > 0).map(|bits| bits.count_ones()).sum()
     }
 
     /// Returns the block of 64 nodes that `node` belongs to, and how many members of that block come before it.
     pub fn rank_in_block(&self, node: NodeId) -> (usize, usize) {
         let (word, bit) = index_of(node);
-        (word, (self.0[word] & (bit - 1)).count_ones() as usize)
+        (word, (self.words[word] & (bit - 1)).count_ones() as usize)
     }
 
+    #[inline]
     pub fn is_empty(&self) -> bool {
-        self.0.iter().fold(0, |all, bits| all | bits) == 0
+        self.words[..self.used].iter().all(|bits| *bits == 0)
     }
 
     /// Iterates over the nodes in ascending order.
     #[inline]
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
-        let (mut word, mut bits) = (0, self.0[0]);
+        let (words, mut word, mut bits) = (&self.words[..self.used], 0, self.words[0]);
         std::iter::from_fn(move || {
             while bits == 0 {
                 word += 1;
-                bits = *self.0.get(word)?;
+                bits = *words.get(word)?;
             }
             let node = NodeId::new(word as u32 * 64 + bits.trailing_zeros());
             bits &= bits - 1;
@@ -73,30 +82,62 @@ impl NodeSet {
         })
     }
 
+    /// Joins the first `count` words of this set with those of `other`.
     #[inline]
-    fn with(self, other: Self, join: impl Fn(u64, u64) -> u64) -> Self {
-        Self(std::array::from_fn(|word| join(self.0[word], other.0[word])))
+    fn combine(&mut self, other: &Self, count: usize, join: impl Fn(u64, u64) -> u64) {
+        for (own, other) in self.words[..count].iter_mut().zip(&other.words) {
+            *own = join(*own, *other);
+        }
+    }
+}
+
+impl PartialEq for NodeSet {
+    fn eq(&self, other: &Self) -> bool {
+        self.words == other.words
+    }
+}
+
+impl Eq for NodeSet {}
+
+impl BitOrAssign<&Self> for NodeSet {
+    #[inline]
+    fn bitor_assign(&mut self, other: &Self) {
+        self.used = self.used.max(other.used);
+        self.combine(other, other.used, |own, other| own | other);
+    }
+}
+
+impl SubAssign<&Self> for NodeSet {
+    #[inline]
+    fn sub_assign(&mut self, other: &Self) {
+        self.combine(other, other.used, |own, other| own & !other);
     }
 }
 
 impl BitOr for NodeSet {
     type Output = Self;
-    fn bitor(self, other: Self) -> Self {
-        self.with(other, |one, other| one | other)
+    #[inline]
+    fn bitor(mut self, other: Self) -> Self {
+        self |= &other;
+        self
     }
 }
 
 impl BitAnd for NodeSet {
     type Output = Self;
-    fn bitand(self, other: Self) -> Self {
-        self.with(other, |one, other| one & other)
+    #[inline]
+    fn bitand(mut self, other: Self) -> Self {
+        self.combine(&other, self.used, |own, other| own & other);
+        self
     }
 }
 
 impl Sub for NodeSet {
     type Output = Self;
-    fn sub(self, other: Self) -> Self {
-        self.with(other, |one, other| one & !other)
+    #[inline]
+    fn sub(mut self, other: Self) -> Self {
+        self -= &other;
+        self
     }
 }
 
@@ -105,5 +146,28 @@ impl FromIterator<NodeId> for NodeSet {
         let mut set = Self::default();
         nodes.into_iter().for_each(|node| set.insert(node));
         set
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use std::collections::BTreeSet;
+
+    fn nodes() -> impl Strategy<Value = BTreeSet<NodeId>> {
+        prop::collection::btree_set(prop_oneof![1..4u32, 62..66u32, 1_998..=MAX_NODES].prop_map(NodeId::new), 0..5)
+    }
+
+    proptest! {
+        #[test]
+        fn operations_match_those_of_a_tree_set(one in nodes(), other in nodes()) {
+            let [a, b] = [&one, &other].map(|nodes| nodes.iter().copied().collect::<NodeSet>());
+            for (set, expected) in [(a | b, &one | &other), (a & b, &one & &other), (a - b, &one - &other)] {
+                prop_assert!(set.iter().eq(expected.iter().copied()));
+                prop_assert_eq!((set.count() as usize, set.is_empty()), (expected.len(), expected.is_empty()));
+                prop_assert_eq!(set, expected.into_iter().collect::<NodeSet>());
+            }
+        }
     }
 }

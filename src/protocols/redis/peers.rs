@@ -173,31 +173,26 @@ impl Peers {
         self.awaited.contains(node).then(|| self.pings[block][index].silent)
     }
 
-    /// Returns the nodes in `among` that have an outstanding ping and have been silent since before `before`.
-    pub fn silent(&self, among: NodeSet, before: Millis) -> NodeSet {
-        if among.is_empty() {
-            return among;
-        }
-        let pings = self.awaited.iter().zip(self.pings.iter().flatten());
-        among & pings.filter(|(_, ping)| ping.silent < before).map(|(to, _)| to).collect()
+    /// Returns each node with an outstanding ping, in ascending order, and the time at which its silence began.
+    pub fn silences(&self) -> impl Iterator<Item = (NodeId, Millis)> {
+        self.pings.iter().flatten().zip(self.awaited.iter()).map(|(ping, to)| (to, ping.silent))
     }
 
-    /// Returns the nodes that have no outstanding ping and whose last pong came before `before`.
-    pub fn stale(&mut self, before: Millis) -> NodeSet {
-        let mut stale = NodeSet::default();
-        if self.oldest < before {
-            self.pings.iter_mut().for_each(shrink);
-            let mut oldest = NEVER_DUE;
-            for (index, pong) in self.pongs.iter().enumerate() {
-                let pong = select_unpredictable(self.awaited.contains(NodeId::at(index)), NEVER_DUE, *pong);
-                oldest = oldest.min(pong);
-                if pong < before {
-                    stale.insert(NodeId::at(index));
-                }
-            }
-            self.oldest = oldest;
+    /// Calls `visit` with each node that has no outstanding ping and whose last pong came before `before`.
+    pub fn visit_stale(&mut self, before: Millis, mut visit: impl FnMut(NodeId)) {
+        if self.oldest >= before {
+            return;
         }
-        stale
+        self.pings.iter_mut().for_each(shrink);
+        let mut oldest = NEVER_DUE;
+        for (index, pong) in self.pongs.iter().enumerate() {
+            let pong = select_unpredictable(self.awaited.contains(NodeId::at(index)), NEVER_DUE, *pong);
+            oldest = oldest.min(pong);
+            if pong < before {
+                visit(NodeId::at(index));
+            }
+        }
+        self.oldest = oldest;
     }
 
     /// Adds the ping and pong times to the run's digest.

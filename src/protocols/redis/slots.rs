@@ -129,6 +129,11 @@ impl Slots {
         self.owners.contains(node)
     }
 
+    /// Like [`masters`](Self::masters), but includes `NOBODY` if a slot has no owner.
+    pub fn owners(&self) -> &NodeSet {
+        &self.owners
+    }
+
     /// Returns the nodes that serve at least one slot.
     pub fn masters(&self) -> NodeSet {
         let mut masters = self.owners;
