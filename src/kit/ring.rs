@@ -45,10 +45,16 @@ impl Ring {
     ///
     /// Each range runs from just after the previous token to one of `node`'s tokens, and may wrap around.
     pub fn parts<R: From<(u64, u64)>>(&self, node: NodeId, counts: impl Fn(NodeId) -> bool) -> Vec<R> {
-        let counted: Vec<_> = self.tokens.iter().filter(|(_, owner)| counts(*owner)).collect();
-        let before = counted.iter().skip(counted.len().saturating_sub(1)).chain(&counted);
-        let own = before.zip(&counted).filter(|(_, (_, owner))| *owner == node);
-        own.map(|((before, _), (token, _))| (before.wrapping_add(1), *token).into()).collect()
+        if !counts(node) {
+            return Vec::new();
+        }
+        let range_up_to = |index: usize| -> Option<R> {
+            let (before, after) = self.tokens.split_at(index);
+            // The walk back ends at this token itself, if no other counts.
+            let previous = after.iter().chain(before).rfind(|(_, owner)| counts(*owner))?;
+            Some((previous.0.wrapping_add(1), self.tokens[index].0).into())
+        };
+        (0..self.tokens.len()).filter(|index| self.tokens[*index].1 == node).filter_map(range_up_to).collect()
     }
 
     /// Returns the co-replicas of `node`: the nodes that share a key range with it, at a replication factor of
