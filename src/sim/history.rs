@@ -123,6 +123,11 @@ impl<P: Protocol> History<P> {
         self.seen
     }
 
+    /// Takes no more checkpoints on the current branch. Seeking back then replays from an earlier one.
+    pub fn stop_checkpoints(&mut self) {
+        self.due = Instant::NEVER;
+    }
+
     /// Like [`Simulation::advance`], but takes checkpoints along the way.
     ///
     /// Each checkpoint counts as one event per node, because checkpoints dominate the cost when rounds are short and
