@@ -58,10 +58,17 @@ impl Dynamo {
         }
     }
 
-    /// Fails the outstanding requests that match the predicate, marks their peers unreachable, and tries other nodes.
-    pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, has_failed: impl Fn(&Awaited) -> bool) {
-        let failed: Vec<_> = node.awaited.extract_if(.., |awaited| has_failed(awaited)).collect();
-        for awaited in &failed {
+    /// Fails the request with the ID `question`, unless it has been answered.
+    pub(super) fn time_out(&self, node: &mut Node, ctx: &mut Ctx<'_>, question: u32) {
+        if let Some(index) = node.awaited.iter().position(|awaited| awaited.question == question) {
+            let failed = node.awaited.remove(index);
+            self.give_up(node, ctx, &[failed]);
+        }
+    }
+
+    /// Marks the peers of the `failed` requests unreachable, and tries other nodes.
+    pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, failed: &[Awaited]) {
+        for awaited in failed {
             let state = member_state(ctx, awaited.of);
             if state.belief == Belief::Alive {
                 ctx.mark("down").about(awaited.of);

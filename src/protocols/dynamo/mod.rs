@@ -222,7 +222,7 @@ impl Protocol for Dynamo {
             Timer::Retry => self.retry(node, ctx),
             Timer::Compare => self.compare(node, ctx),
             Timer::Customer => self.generate_request(node, ctx),
-            Timer::RequestTimeout(question) => self.give_up(node, ctx, |awaited| awaited.question == question),
+            Timer::RequestTimeout(question) => self.time_out(node, ctx, question),
         }
         if let Some(every) = self.every(timer) {
             ctx.set_timer(every, timer);
@@ -257,7 +257,8 @@ impl Protocol for Dynamo {
     }
 
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-        self.give_up(node, ctx, |awaited| awaited.of == to);
+        let failed: Vec<_> = node.awaited.extract_if(.., |awaited| awaited.of == to).collect();
+        self.give_up(node, ctx, &failed);
     }
 
     /// Returns the connection for a message. It times out after the longest request timeout, because the paper
