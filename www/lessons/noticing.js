@@ -17,6 +17,7 @@ export const noticing = (glue, setup, watch) =>
 /** @param {Pick<Glue, 'Workshop'>} glue @param {Setup} setup @param {Watch} watch @returns {Noticed} */
 function noticed({ Workshop }, setup, { from, seconds, dead, paused }) {
   const engine = new Workshop(setup);
+  engine.stop_checkpoints();
   const others = Array.from({ length: Number(setup.nodes) }, (_, i) => i + 1).filter((node) => node !== paused && !dead.includes(node));
   const [observers, subjects] = [others, [...dead, paused]].map((nodes) => Uint32Array.from(nodes));
   const knew = others.map(() => dead.map(() => NaN));

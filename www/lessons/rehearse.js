@@ -32,6 +32,8 @@ export function rehearse(glue, { setup, steps, diagnose = false, keep = false, i
   const engine = new glue.Workshop(setup);
   let commands;
   try {
+    // Checkpoints can take a third of a run's time, and only a run that may go back needs them.
+    if (!keep && !inspect && steps.every(isTimed)) engine.stop_checkpoints();
     const readDeliveries = watchDeliveries(engine);
     /** @type {ReturnType<typeof stateOf> | undefined} */
     let state;
@@ -56,6 +58,12 @@ export function rehearse(glue, { setup, steps, diagnose = false, keep = false, i
     else engine.free();
   }
 }
+
+/**
+ * Whether a step's length is known in advance. Any other step may run past its end, and then go back.
+ * @param {Script['steps'][number]} step
+ */
+const isTimed = ({ until }) => until === undefined || (typeof until === 'string' && 'rounds' in waitFor(until));
 
 /** @param {Workshop} engine @param {Script['steps'][number]} step @param {boolean} diagnose */
 function perform(engine, { name, does = [], until }, diagnose) {
