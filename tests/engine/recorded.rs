@@ -1,6 +1,7 @@
 //! Recordings of real nodes: they play while lines are still being appended, and replay to the same digest.
 
 use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::frame::bits;
 use gossip_workshop::engine::why::Why;
 use gossip_workshop::explain::QuestionAction;
 use gossip_workshop::protocol::NodeId;
@@ -54,6 +55,19 @@ fn a_recording_plays_live_and_replays_to_the_same_digest() {
     assert_eq!(run.status().updates, 0);
     run.seek(millis(2_000));
     assert_eq!(run.digest(), digest);
+}
+
+#[test]
+fn any_node_can_be_absent_from_the_start_of_a_recording() {
+    let program = format!("absent 1\n{HEAD}2001000 1 does wrote:1:1\n");
+    let mut run = begin(&setup(&program, &["1s joined 1 via 2"]));
+    run.advance(millis(500), u64::MAX);
+    assert_eq!(run.status().up, 2);
+    let states = run.frame(run.now()).state;
+    assert_eq!(Vec::from_iter(states.iter().map(|state| state & bits::ABSENT != 0)), [true, false, false]);
+    run.advance(millis(3_000), u64::MAX);
+    assert_eq!((run.status().up, run.status().knows), (3, 1));
+    assert_eq!(replayed(&*run), run.digest());
 }
 
 #[test]
