@@ -39,7 +39,7 @@ impl Reader<'_> {
     /// Returns one rendering of a template in which gossip is on, or `None` if there is none. Also fails if gossip is
     /// off in another one, unless the user `has_chosen` the product.
     pub fn check(&self, files: &[File], whole: &Matcher, has_chosen: bool) -> Result<Option<Input>, Refusal> {
-        let mut branches = Agreement::new(messages::BRANCHES_DIFFER, |_| false);
+        let mut branches = Agreement::new(messages::BRANCHES_DIFFER);
         let mut agreed = None;
         let mut can_be_off = false;
         for rendering in renderings(files, &conditions) {
@@ -49,12 +49,16 @@ impl Reader<'_> {
                 continue;
             }
             let branch = self.run(&input);
+            // Conditions that look independent may never hold together.
+            if branch.is_contradictory {
+                continue;
+            }
             branch.invalid.clone().map_or(Ok(()), Err)?;
             if is_off(&branch, whole) {
                 can_be_off = true;
                 continue;
             }
-            branches.add(&branch)?;
+            branches.add(&branch, MayOmit::Nothing)?;
             self.check_nodes(&branch)?;
             if agreed.is_none() {
                 self.check_scripts(&rendering, &branch)?;
@@ -80,8 +84,7 @@ impl Reader<'_> {
             found
         };
         let runs_command = |matcher: &Matcher| matcher.launches().any(|launch| !launch.is_image);
-        let lacks_file = |matcher: &Matcher| matcher.reading.remarks.iter().any(|it| it == messages::FILE_MISSING);
-        let mut branches = Agreement::new(messages::BRANCHES_DIFFER, |setting| setting == REPLICAS_FLAG);
+        let mut branches = Agreement::new(messages::BRANCHES_DIFFER);
         for rendering in renderings(files, &deciding) {
             let input = extract(&rendering, self.programs)?;
             let branch = self.run(&input);
@@ -90,7 +93,7 @@ impl Reader<'_> {
                 || runs_command(whole) && !runs_command(&branch);
             let is_unknown = branch.invalid.is_some() || lacks_file(&branch) && !lacks_file(whole);
             if !starts_nothing && !is_unknown && !is_off(&branch, whole) {
-                branches.add(&branch)?;
+                branches.add(&branch, MayOmit::Replicas)?;
             }
         }
         Ok(())
@@ -98,19 +101,15 @@ impl Reader<'_> {
 
     /// Checks the nodes that the input launches, and the nodes' files that it embeds.
     fn check_nodes(&self, whole: &Matcher) -> Result<(), String> {
-        // Only the node that creates a cluster names its replicas, and only some components use the ring.
-        let may_omit = |setting: &str| {
-            [REPLICAS_FLAG, "version"].contains(&setting) || setting.contains(".ring.") || setting.contains("heartbeat")
-        };
         for nodes in [self.launched_nodes(whole), embedded_nodes(whole)] {
-            let mut agreement = Agreement::new(messages::NODES_DIFFER, may_omit);
+            let mut agreement = Agreement::new(messages::NODES_DIFFER);
             for input in &nodes {
                 let node = self.run(input);
                 // A component that uses no ring, such as Mimir's query scheduler, does not join the others.
                 let is_outside = whole.has("memberlist.join_members") && !node.has("memberlist");
                 if !is_outside && !is_off(&node, whole) {
                     node.invalid.clone().map_or(Ok(()), Err)?;
-                    agreement.add(&node)?;
+                    agreement.add(&node, MayOmit::of_node(&node))?;
                 }
             }
         }
@@ -190,47 +189,92 @@ fn is_off(part: &Matcher, whole: &Matcher) -> bool {
 
 /// Whether two readings agree on every setting.
 pub fn agree(one: &Matcher, other: &Matcher) -> bool {
-    let mut agreement = Agreement::new("", |_| false);
-    agreement.add(one).and(agreement.add(other)).is_ok()
+    let mut agreement = Agreement::new("");
+    agreement.add(one, MayOmit::Nothing).and(agreement.add(other, MayOmit::Nothing)).is_ok()
 }
+
+fn lacks_file(matcher: &Matcher) -> bool {
+    matcher.reading.remarks.iter().any(|it| it == messages::FILE_MISSING)
+}
+
+/// The settings that a reading may leave out, although another one has them.
+#[derive(Clone, Copy, PartialEq)]
+enum MayOmit {
+    Nothing,
+    /// Only the command that creates a cluster names its replicas.
+    Replicas,
+    /// Also the version and the ring's settings, which only some components use. A distributor judges the ingesters'
+    /// health by its own timeout.
+    Unused {
+        is_distributor: bool,
+    },
+    /// The node reads a file that the input lacks.
+    Anything,
+}
+
+impl MayOmit {
+    fn of_node(node: &Matcher) -> Self {
+        let targets = node.find("target -target");
+        let mut targets = targets.iter().flat_map(|entry| entry.value.split(','));
+        let is_distributor = targets.any(|target| ["all", "distributor", "write"].contains(&target));
+        if lacks_file(node) { Self::Anything } else { Self::Unused { is_distributor } }
+    }
+
+    fn includes(self, setting: &str) -> bool {
+        match self {
+            Self::Nothing => false,
+            Self::Replicas => setting == REPLICAS_FLAG,
+            Self::Unused { is_distributor: true } if setting.ends_with("heartbeat_timeout") => false,
+            Self::Unused { .. } => {
+                [REPLICAS_FLAG, "version"].contains(&setting)
+                    || setting.contains(".ring.")
+                    || setting.contains("heartbeat")
+            }
+            Self::Anything => true,
+        }
+    }
+}
+
+/// The settings that an answer would depend on.
+type Reading = (Vec<Dependency>, MayOmit);
 
 /// The settings of several readings that agree.
 struct Agreement {
-    readings: Vec<Vec<Dependency>>,
+    readings: Vec<Reading>,
     /// The error message, with places for a setting and its two values.
     message: &'static str,
-    /// Whether a reading may leave out a setting that another one has.
-    may_omit: fn(&str) -> bool,
 }
 
 impl Agreement {
-    fn new(message: &'static str, may_omit: fn(&str) -> bool) -> Self {
-        Self { readings: Vec::new(), message, may_omit }
+    fn new(message: &'static str) -> Self {
+        Self { readings: Vec::new(), message }
     }
 
     /// Adds a reading. Fails if it differs from an earlier one.
-    fn add(&mut self, matcher: &Matcher) -> Result<(), String> {
+    fn add(&mut self, matcher: &Matcher, may_omit: MayOmit) -> Result<(), String> {
         let mut settings = matcher.depends_on.clone();
         // The answer depends on a release or a chart only through the version that is modeled, and the other settings.
         settings.retain(|it| it.setting != "chart");
         settings.iter_mut().filter(|it| it.setting == "version").for_each(|it| it.value = matcher.version.into());
-        if let Some(message) = self.readings.iter().find_map(|earlier| self.difference(earlier, &settings)) {
+        let reading = (settings, may_omit);
+        if let Some(message) = self.readings.iter().find_map(|earlier| self.difference(earlier, &reading)) {
             return Err(message);
         }
-        if !self.readings.contains(&settings) {
-            self.readings.push(settings);
+        if !self.readings.contains(&reading) {
+            self.readings.push(reading);
         }
         Ok(())
     }
 
-    fn difference(&self, first: &[Dependency], second: &[Dependency]) -> Option<String> {
-        first.iter().chain(second).find_map(|Dependency { setting, .. }| {
-            let [one, other] = [first, second].map(|settings| {
+    fn difference(&self, first: &Reading, second: &Reading) -> Option<String> {
+        first.0.iter().chain(&second.0).find_map(|Dependency { setting, .. }| {
+            let [one, other] = [first, second].map(|(settings, may_omit)| {
                 let found = settings.iter().find(|it| it.setting == *setting);
-                found.cloned().unwrap_or_else(|| Dependency::new(setting, "\"\"", false))
+                let found = found.cloned().unwrap_or_else(|| Dependency::new(setting, "\"\"", false));
+                Some(found).filter(|it| it.source == Source::File || !may_omit.includes(setting))
             });
-            let is_omitted = [one.source, other.source].contains(&Source::Assumed) && (self.may_omit)(setting);
-            (!is_omitted && !one.has_value_of(&other)).then(|| fill(self.message, &[setting, &one.value, &other.value]))
+            let (one, other) = one.zip(other)?;
+            (!one.has_value_of(&other)).then(|| fill(self.message, &[setting, &one.value, &other.value]))
         })
     }
 }

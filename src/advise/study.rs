@@ -51,6 +51,8 @@ pub struct Study<'a> {
     ring: Option<Ring>,
     no_quorum: Option<String>,
     assumes_replica: bool,
+    /// Whether the recorded rows are long enough to tell of a failover.
+    measures_takeover: bool,
     search: Search<'a>,
 }
 
@@ -60,12 +62,13 @@ impl<'a> Study<'a> {
         let search = Search::new(question, crashes).locking(|knob| config.locked.contains(knob));
         let assumes_replica = config.replicas().is_some_and(|replicas| replicas.source == Source::Assumed);
         let no_quorum = config.replication_factor.and_then(|factor| quorum_warning(factor, question.members));
-        Self { question, ring: config.ring, no_quorum, assumes_replica, search }
+        Self { question, ring: config.ring, no_quorum, assumes_replica, measures_takeover: false, search }
     }
 
     /// Records the [`STUDY_METRICS`](super::STUDY_METRICS) of a variant's next run. A time is infinite if its outcome
     /// was due and did not come, and any other missing value is NaN. Unknown variants are ignored.
     pub fn record(&mut self, event: Event, variant: usize, row: &[f64]) {
+        self.measures_takeover |= row.len() > TAKEOVER;
         self.search.record(event, variant, std::array::from_fn(|column| row.get(column).copied().unwrap_or(f64::NAN)));
     }
 
@@ -90,7 +93,8 @@ impl<'a> Study<'a> {
     fn figures<T>(&self, variant: usize, base: T) -> Figures<T> {
         let crashes = self.search.crashes(variant);
         let takeover = summary(crashes, TAKEOVER);
-        let is_unseen = self.question.expects_failover() && takeover.is_none() && !crashes.is_empty();
+        let is_unseen =
+            self.question.expects_failover() && self.measures_takeover && takeover.is_none() && !crashes.is_empty();
         Figures {
             base,
             crashes: crashes.len(),

@@ -164,7 +164,8 @@ fn read_replication_factor(matcher: &mut Matcher, paths: &str, default: u32) {
     let factor = written.unwrap_or(default);
     matcher.depend(Dependency::new(last(paths), &factor.to_string(), written.is_some()));
     matcher.keep(&format!("{}={factor}", last(paths)));
-    matcher.replication_factor = Some(factor);
+    // The default says nothing about a value that is set, but unresolved.
+    matcher.replication_factor = (written.is_some() || !matcher.has(paths)).then_some(factor);
 }
 
 /// Returns a warning if one crash among `members` instances leaves a write without its quorum.

@@ -70,6 +70,8 @@ pub struct Matcher<'a> {
     pub ring: Option<Ring>,
     /// The number of instances to which the ring sends each write, if a write needs a quorum of them.
     pub replication_factor: Option<u32>,
+    /// Whether the only fault is that two lines exclude each other.
+    pub is_contradictory: bool,
     /// The reason why gossip is off, or `None` if it is on.
     pub off: Option<String>,
     /// Notes on the answer's assumptions and omissions.
@@ -112,6 +114,7 @@ impl<'a> Matcher<'a> {
             measured: schema.measured,
             ring: None,
             replication_factor: None,
+            is_contradictory: false,
             off: None,
             notes: Vec::new(),
             settings: BTreeMap::new(),

@@ -237,6 +237,17 @@ fn containers_that_are_no_nodes_and_settings_of_the_whole_cluster_are_not_compar
 }
 
 #[test]
+fn a_distributor_judges_the_ring_by_its_own_timeout() {
+    let compose = |target: &str| {
+        let node = |flags| format!("{{image: grafana/mimir, command: -memberlist.join=a {flags}}}");
+        let ingester = node("-target=ingester -ingester.ring.heartbeat-timeout=10m");
+        format!("services: {{a: {ingester}, b: {}}}", node(target))
+    };
+    assert_refused(&compose("-target=distributor"), "mimir", "for one node and");
+    assert_eq!(read(&compose("-target=compactor"), None).unwrap().ring.unwrap().heartbeat_timeout, 600.0);
+}
+
+#[test]
 fn a_later_file_overrides_the_same_service() {
     let file = |name, image, timeout| {
         let command = format!("redis-server --cluster-enabled yes --cluster-node-timeout {timeout}");

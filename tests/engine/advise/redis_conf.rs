@@ -73,11 +73,33 @@ fn placeholders_and_pasted_commands_are_not_refused() {
         "port ${PORT}",
         "port PORT",
         "cluster-announce-port @port@",
+        "cluster-announce-bus-port 1PORT",
         "requirepass <your password>",
+        "requirepass ${PASSWORD:-}",
+        "requirepass {% if password %}{{ password }}{% endif %}",
+        "maxmemory #{node['redis']['memory']}",
+        "{% if primary %}\nreplicaof {{ primary }} 6379\n{% endif %}",
+        "timeout -s KILL 5 redis-cli ping",
         "cluster-announce-ip $(hostname -i)",
         "redis-cli --cluster create a b c d e f \\\n  --cluster-replicas 1 # once",
     ] {
         read(line, "redis").expect(line);
+    }
+}
+
+#[test]
+fn a_running_node_lists_replicaof() {
+    for primary in ["", "10.0.0.1 6379"] {
+        for reply in [
+            format!("cluster-enabled\nyes\nslaveof\n{primary}\ncluster-node-timeout\n2000\n"),
+            format!(
+                "1) \"cluster-enabled\"\n2) \"yes\"\n3) \"slaveof\"\n4) \"{primary}\"\n\
+                 5) \"cluster-node-timeout\"\n6) \"2000\"\n"
+            ),
+        ] {
+            let config = Config::read(&[File::new("", &reply)], None).expect(&reply);
+            assert_eq!(config.reading.knobs["node-timeout"], "2s");
+        }
     }
 }
 

@@ -23,7 +23,10 @@ pub fn check(matcher: &mut Matcher) {
     // Name only known directives: on a malformed line, any other word may be a secret.
     let error = |name: &str, why: &str| fill(messages::NOT_STARTED, &[label, name, why]);
     let (known, unknown): (Vec<_>, Vec<_>) = matcher.input.directives.iter().partition(|it| it.syntax().is_some());
-    let malformed = known.iter().find_map(|it| Some(error(&canonical(&it.name), malformed(it, is_valkey)?)));
+    // A template or a variable may have emptied a password or an address.
+    let needs_value = |it: &Directive| it.is_about_cluster() && !it.name.contains("announce");
+    let mut filled = known.iter().filter(|it| !it.values.is_empty() || needs_value(it));
+    let malformed = filled.find_map(|it| Some(error(&canonical(&it.name), malformed(it, is_valkey)?)));
     let mistaken = || unknown.iter().take(MAX_UNKNOWN).find_map(|it| mistaken(it).map(|(name, why)| error(name, why)));
     let wrong_value = || {
         let why = |it: &Directive| Some(fill(messages::OUT_OF_RANGE, &[expected_value(it, has_if_empty)?]));
@@ -31,11 +34,17 @@ pub fn check(matcher: &mut Matcher) {
     };
     let replicates = replicates_in_cluster(matcher).then(|| error("replicaof", messages::NOT_IN_CLUSTER));
     // The schema's own error about a value says more, but not about the form of a line.
-    matcher.invalid = malformed.or_else(mistaken).or(matcher.invalid.take()).or_else(wrong_value).or(replicates);
+    let invalid = malformed.or_else(mistaken).or(matcher.invalid.take()).or_else(wrong_value);
+    matcher.is_contradictory = invalid.is_none() && replicates.is_some();
+    matcher.invalid = invalid.or(replicates);
 }
 
 /// Whether one redis.conf both turns cluster mode on and names a primary.
 fn replicates_in_cluster(matcher: &Matcher) -> bool {
+    // `CONFIG GET` also lists the key, on a node that has started.
+    if !matcher.input.directives.iter().any(|it| canonical(&it.name) == "replicaof" && !it.values.is_empty()) {
+        return false;
+    }
     let mut files = matcher.find("cluster-enabled=yes");
     files.retain(|entry| entry.origin.format == Format::Lines && entry.origin.layer == Layer::File);
     let files: BTreeSet<_> = files.iter().map(|entry| entry.origin.document).collect();
@@ -44,14 +53,16 @@ fn replicates_in_cluster(matcher: &Matcher) -> bool {
 }
 
 fn is_placeholder(value: &str) -> bool {
-    value.contains(PLACEHOLDER_MARKS) || is_variable(value) && boolean(value).is_none()
+    // A script may form the bus port as `1PORT`.
+    let name = value.trim_start_matches(|c: char| c.is_ascii_digit());
+    value.contains(PLACEHOLDER_MARKS) || is_variable(name) && boolean(name).is_none()
 }
 
 /// Returns what is wrong with the form of a known directive.
 fn malformed(directive: &Directive, is_valkey: bool) -> Option<&'static str> {
     let values = &directive.values;
-    // In a heredoc, the shell replaces a command, with all its words and quotes.
-    if values.iter().any(|value| value.contains("$(") || value.starts_with('`')) {
+    // In a heredoc, the shell or Ruby replaces an expression, with all its words and quotes.
+    if values.iter().any(|value| value.contains("$(") || value.contains("#{") || value.starts_with('`')) {
         return None;
     }
     // A template's placeholder can have several words, as in `<your password>`.
@@ -60,6 +71,8 @@ fn malformed(directive: &Directive, is_valkey: bool) -> Option<&'static str> {
         _ if values.iter().skip(1).any(|value| value.starts_with('#')) => Some(messages::BAD_COMMENT),
         Quotes::Unclosed => Some(messages::BAD_QUOTES),
         Quotes::Joined if !is_valkey => Some(messages::BAD_QUOTES),
+        // `timeout 5 redis-cli ping` is a shell command.
+        _ if values.len() > 1 && !is_distinctive(&directive.name) => None,
         _ if !is_one_value && directive.syntax() != Some(Syntax::List) => Some(messages::ONE_VALUE),
         _ => None,
     }
@@ -82,7 +95,8 @@ fn mistaken(directive: &Directive) -> Option<(&'static str, &'static str)> {
 
 /// Returns what the value of a known directive should be, if it is not.
 fn expected_value(directive: &Directive, has_if_empty: bool) -> Option<&'static str> {
-    let value = directive.values.first().filter(|value| !is_placeholder(value))?.to_ascii_lowercase();
+    let [value] = &directive.values[..] else { return None };
+    let value = Some(value).filter(|value| !is_placeholder(value))?.to_ascii_lowercase();
     let unit = value.trim_start_matches(|c: char| c.is_ascii_digit());
     let is_switch = ["yes", "no"].contains(&value.as_str());
     let (is_valid, expected) = match directive.syntax()? {
