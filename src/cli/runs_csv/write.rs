@@ -63,9 +63,9 @@ impl<'a> RunsFile<'a> {
         cells: &'a [Cell],
         first_seed: u64,
     ) -> Result<Self, Problem> {
-        check_replaceable(path, Some((&sweep, shard)))?;
-        let target = Target::open(path).map_err(|error| unwritable(path, &error, None))?;
         let has_program = cells.iter().any(|cell| cell.setup.protocol == "program");
+        check_replaceable(path, Some((&sweep, shard, &columns(cells, has_program).join(","))))?;
+        let target = Target::open(path).map_err(|error| unwritable(path, &error, None))?;
         let file = Self { path, target, sweep, cells, first_seed, has_program };
         file.journal(|rows| file.header(rows))?;
         Ok(file)
@@ -126,12 +126,7 @@ impl<'a> RunsFile<'a> {
     }
 
     fn header(&self, rows: &mut Writer<impl Write>) -> csv::Result<()> {
-        let knobs = self.cells[0].settings().map(|(name, _)| name.as_str());
-        let names = Vec::from_iter(METRICS.iter().map(|metric| metric.name));
-        let (early, late) = names.split_at(EARLY_METRICS);
-        let metrics = early.iter().copied().chain(ERROR.into_iter().filter(|_| self.has_program));
-        let after = AFTER.iter().chain(late).copied();
-        rows.write_record(BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(after))
+        rows.write_record(columns(self.cells, self.has_program))
     }
 
     fn row(
@@ -160,8 +155,17 @@ impl<'a> RunsFile<'a> {
     }
 }
 
-/// Refuses an existing file, unless it is empty or holds only runs of `rerun`, as after a requeued job.
-pub fn check_replaceable(path: &Path, rerun: Option<(&Sweep, Shard)>) -> Result<(), Problem> {
+fn columns(cells: &[Cell], has_program: bool) -> Vec<&str> {
+    let knobs = cells[0].settings().map(|(name, _)| name.as_str());
+    let names = Vec::from_iter(METRICS.iter().map(|metric| metric.name));
+    let (early, late) = names.split_at(EARLY_METRICS);
+    let metrics = early.iter().copied().chain(ERROR.into_iter().filter(|_| has_program));
+    let after = AFTER.iter().chain(late).copied();
+    BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(after).collect()
+}
+
+/// Refuses an existing file, unless it is empty or holds only the header and runs of `rerun`, as after a requeued job.
+pub fn check_replaceable(path: &Path, rerun: Option<(&Sweep, Shard, &str)>) -> Result<(), Problem> {
     if !is_regular_file(path) {
         return Ok(());
     }
@@ -175,9 +179,8 @@ pub fn check_replaceable(path: &Path, rerun: Option<(&Sweep, Shard)>) -> Result<
     if start.is_empty() {
         return Ok(());
     }
-    // Only a file that begins like a sweep's is worth reading whole.
-    if let Some((sweep, shard)) = rerun
-        && Table::new(&start).is_ok()
+    if let Some((sweep, shard, header)) = rerun
+        && start.lines().next() == Some(header)
         && let Ok(table) = Table::new(&read(u64::MAX).map_err(unreadable)?)
     {
         let is_own = |run: Run| run.sweep == *sweep && Shard::of_run(run.number, shard.of) == shard.number;

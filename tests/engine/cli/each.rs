@@ -65,6 +65,11 @@ fn only_the_same_sweep_and_shard_replace_their_runs() {
     lab.text(first);
     assert_eq!(lab.read("runs.csv"), rows);
 
+    for annotated in [rows.replace('\n', ",note\n"), format!("My first try\n{rows}")] {
+        lab.write("runs.csv", annotated);
+        lab.refuses(first, "would lose what it holds");
+    }
+
     lab.text("sweep --runs 4 --shard 2/2 --each second.csv");
     lab.write("runs.csv", rows + &lab.read("second.csv"));
     lab.refuses(first, "would lose what it holds");
