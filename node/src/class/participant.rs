@@ -67,7 +67,8 @@ impl Participant {
     /// Attaches a phone's socket, and closes any earlier one. Makes the next status update go out even if unchanged,
     /// because a reloaded page has lost the last one.
     pub fn connect(&mut self, phone: Sender<String>) {
-        // A duplicated tab has the same key. Unless one of them takes a new key, they displace each other forever.
+        // A duplicated tab has the same key. `replaced` makes the earlier tab take a new one, or else the two would
+        // displace each other forever.
         if let Transport::Phone(earlier) = &self.transport {
             let _ = earlier.try_send("replaced".into());
         }

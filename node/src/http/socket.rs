@@ -57,8 +57,11 @@ impl Socket {
                 None if batch.is_empty() => return client.close(None).await,
                 None => client.send(Message::text(batch.join("\n"))).await?,
                 Some(Ok(Some(message))) => {
-                    if let Message::Text(text) = message? {
-                        let _ = (self.receive)(text.to_string()).await;
+                    match message? {
+                        Message::Text(text) if !text.is_empty() => _ = (self.receive)(text.to_string()).await,
+                        // These hold no line, so no rate limit would count them.
+                        Message::Text(_) | Message::Binary(_) => return client.close(None).await,
+                        _ => {}
                     }
                     deadline = Instant::now() + IDLE_TIMEOUT;
                     is_pinged = false;

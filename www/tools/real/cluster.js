@@ -135,7 +135,7 @@ export class Cluster extends Recording {
   #setLiveness({ node, up, at }) {
     if (this.#connected.has(node)) return;
     this.#polled.add(node);
-    if (this.#unanswered.delete(node) && !up) this.#markAbsent(node);
+    if (this.#unanswered.delete(node) && !up && !this.#told.has(node)) this.#markAbsent(node);
     this.#told.delete(node);
     if (up) this.#live(node, at - 1);
     else this.#die(node);

@@ -13,7 +13,7 @@ import { words } from '../../words/words.js';
 
 const RECONNECT_MS = 1000;
 /** The relay closes the socket after a longer message. */
-const MAX_MESSAGE_LENGTH = 64 << 10;
+const MAX_MESSAGE_BYTES = 64 << 10;
 const KEY = 'gossip-workshop.seat';
 
 const newKey = () => Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('').padEnd(16, '0');
@@ -148,7 +148,8 @@ export class Phone {
    * @param {string} text
    */
   #say(text) {
-    for (const line of text.split('\n')) if (line && line.length <= MAX_MESSAGE_LENGTH) this.#socket?.send(line);
+    const fits = (/** @type {string} */ line) => new TextEncoder().encode(line).length <= MAX_MESSAGE_BYTES;
+    for (const line of text.split('\n')) if (line && fits(line)) this.#socket?.send(line);
   }
 
   get #sentence() {
