@@ -15,7 +15,8 @@ const read = (path) => readFileSync(new URL(path, ROOT), 'utf8');
 /** The features that need no fallback, and what a browser does without each. */
 const OPTIONAL = {
   'font-family: ui-monospace': 'uses the next font in the list',
-  'text-wrap': 'breaks lines less evenly',
+  'text-wrap: balance': 'breaks lines less evenly',
+  'text-wrap: pretty': 'may leave one word on the last line',
   'scrollbar-width': 'shows its usual scroll bars',
   'forced-color-adjust': 'has no forced colors either',
   'text-size-adjust': 'keeps its own text scaling',

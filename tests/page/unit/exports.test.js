@@ -12,14 +12,16 @@ const glue = await loadEngine();
 
 test('the page expects the version of its engine', () => assert.equal(glue.version(), VERSION));
 
-test('every export is called by the page, or named in the user docs', () => {
+test('every exported function is called by the page, or named in the user docs', () => {
   const sources = (folder, pattern) =>
     listFiles(new URL(folder, ROOT), { recursive: true })
       .filter((file) => pattern.test(file))
       .map((file) => read(folder + file));
   const page = sources('www/', /^(?!dist\/|vendor\/|words\/).*\.js$/);
   const text = [...page, ...sources('docs/', /\.md$/), read('npm/README.md')].join('\n');
-  const unused = Object.keys(glue).filter((name) => !name.startsWith('__') && !new RegExp(`\\b${name}\\b`).test(text));
+  // A class needs no mention, because a method may return it.
+  const functions = Object.keys(glue).filter((name) => /^[a-z]/.test(name));
+  const unused = functions.filter((name) => !new RegExp(`\\b${name}\\b`).test(text));
   assert.deepEqual(unused, []);
 });
 

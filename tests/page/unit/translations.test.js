@@ -81,7 +81,10 @@ test('a lesson with a new step shows that step in English, and the rest translat
 
 test("every source of the engine's text yields some, and what a table lacks is listed", async () => {
   const sources = engineText(await loadEngine());
-  for (const { source, texts } of sources) assert.ok(texts.length > 10, `${source}: ${texts.length}`);
+  for (const { source, texts } of sources) {
+    // A migration has two notices: a replaced model, and a statement inside a comment.
+    assert.ok(source === 'migration' ? texts.length === 2 : texts.length > 10, `${source}: ${texts.length}`);
+  }
   const [first, ...rest] = untranslated(sources, {});
   assert.equal(rest.length + 1, new Set(sources.flatMap(({ texts }) => texts)).size);
   assert.ok(untranslated(sources, { [first.english]: 'Text' }).every(({ english }) => english !== first.english));
