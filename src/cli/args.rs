@@ -317,7 +317,7 @@ pub struct PlanArgs {
     /// all       every live node has every update
     /// quiet     no node is spreading an update, and none is in flight
     /// detected  every live node has declared every crashed node dead
-    /// failover  detected, and a replica has taken over; --cap defaults to redis's fixed time
+    /// failover  detected, and a replica has taken over; gives up when a redis run would normally end
     ///
     /// The default is quiet if there is a stop rule, and otherwise all. Protocols with a failure detector also wait
     /// for detected. redis, heartbeats, cassandra and riak run for a fixed time after the last command.

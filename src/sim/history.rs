@@ -123,7 +123,7 @@ impl<P: Protocol> History<P> {
         self.seen
     }
 
-    /// Takes no more checkpoints on the current branch. Seeking back then replays from an earlier one.
+    /// Takes no more checkpoints until the run's past is changed. Seeking back then replays from an earlier one.
     pub fn stop_checkpoints(&mut self) {
         self.due = Instant::NEVER;
     }

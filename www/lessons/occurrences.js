@@ -9,7 +9,8 @@ const NOTABLE = ['accused', 'down', 'up', 'wrote', 'learned', 'repaired', 'takeo
 
 /**
  * Returns a function that lists all messages so far that have delivered an update, whether or not it was new. It reads
- * each line of the log once, so the run must not be before the time of the previous call.
+ * each line of the log once, so the run must not be before the time of the previous call. Lines that the log has
+ * dropped since then are missed.
  * @param {Workshop} engine At time zero.
  */
 export function watchDeliveries(engine) {

@@ -57,7 +57,7 @@ pub(crate) struct ViewCounts {
     pub counts_rings: bool,
     /// For each node whose view is checked, one member that demonstrates each kind of [`Evidence`], if any does.
     examples: Vec<Option<[Option<NodeId>; 2]>>,
-    /// For each node, the lowest subject whose status it has changed since its examples were last the lowest ones.
+    /// For each node, the lowest subject whose status it has changed since [`Self::new`] or [`Self::follow_process`].
     lowest_changed: Vec<Option<NodeId>>,
 }
 
@@ -219,7 +219,7 @@ impl ViewCounts {
             Err(index) if is_subject => self.subjects.insert(index, member),
             _ => {}
         }
-        // A new process has a new view, which is searched from the start.
+        // A new process has a new view, so its search starts at node 1.
         self.examples[member.index()] = world.is_up(member).then_some([Some(NodeId::new(1)); 2]);
         for node in world.nodes() {
             let lowest_changed = self.lowest_changed[node.index()].take().unwrap_or(member).min(member);

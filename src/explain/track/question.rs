@@ -208,7 +208,7 @@ impl Question {
     fn is_action_under_way(&self, world: &dyn World) -> bool {
         let QuestionSpec { earliest_end, action, subjects, .. } = &self.spec;
         let is_down = |node: &NodeId| world.truth(*node) == Truth::Crashed;
-        // The nodes of a rolling restart's last batch are at the end of the list.
+        // Searching backward is faster: the nodes of a rolling restart's last batch are at the end of the list.
         world.now() < *earliest_end
             || world.now() == *earliest_end && *action == QuestionAction::Rolling && subjects.iter().rev().any(is_down)
     }

@@ -42,7 +42,9 @@ fn findings(run: &dyn Engine) -> Vec<(Vec<NodeAnswer>, String)> {
 #[test]
 fn after_a_step_of_a_rolling_restart_a_full_evaluation_changes_nothing() {
     let mut seen = BTreeSet::new();
-    for protocol in ["rumor", "anti-entropy", "heartbeat", "swim", "serf", "cassandra"] {
+    for protocol in
+        ["rumor", "anti-entropy", "heartbeat", "swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"]
+    {
         for seed in 1..=16 {
             let (scenario, step) = scenario_with_step(protocol, seed);
             let mut run = begin(&scenario);
