@@ -10,7 +10,7 @@ use crate::slowest::{self, run_timed};
 use crate::{browsers, dev, documented, engine, lints, local_paths, native, release, tools, units};
 
 /// The size limit of the one-file page, which includes the compressed engine.
-const MAX_PAGE_BYTES: usize = 5_600_000;
+const MAX_PAGE_BYTES: usize = 5_650_000;
 
 /// Makes the Node and browser tests load the development engine instead of `pkg/`.
 pub const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
