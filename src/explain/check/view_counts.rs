@@ -14,6 +14,8 @@ use crate::sim::query::{Truth, World};
 /// command. There, the other sides are assumed to have declared a node dead if the number of nodes that list it equals
 /// the size of its own side.
 const MAX_PAIRWISE_NODES: u32 = 2_000;
+/// The number of subjects that a search tries before it asks for the census, which some protocols have to compute.
+const TRIED_BEFORE_CENSUS: usize = 32;
 
 /// The status that a node should hold for each of the subjects.
 #[derive(Clone, Copy, PartialEq)]
@@ -199,14 +201,18 @@ impl ViewCounts {
         node: NodeId,
         start: NodeId,
     ) -> Option<NodeId> {
+        let (before, after) = self.subjects.split_at(self.subjects.partition_point(|subject| *subject < start));
+        let mut subjects = after.iter().chain(before).copied();
+        let shows = |subject: &NodeId| self.shows(world, sides, evidence, node, *subject);
+        if let Some(near) = subjects.by_ref().take(TRIED_BEFORE_CENSUS).find(shows) {
+            return Some(near);
+        }
         // If all nodes are subjects, the census quickly rules out those that everyone considers alive.
         let census = if self.observers == Observers::Everyone { world.census() } else { None };
         let (status_counts, up) = (census.as_ref().map_or(&[][..], |census| census.by_member()), world.tally().up);
         let is_disputed =
             |subject: &NodeId| status_counts.get(subject.index()).is_none_or(|counts| counts.of(Belief::Alive) < up);
-        let (before, after) = self.subjects.split_at(self.subjects.partition_point(|subject| *subject < start));
-        let mut disputed = after.iter().chain(before).copied().filter(is_disputed);
-        disputed.find(|subject| self.shows(world, sides, evidence, node, *subject))
+        subjects.filter(is_disputed).find(shows)
     }
 
     /// Takes account of the stop or start of `member`, where all running nodes are subjects. As in [`Self::new`], each
