@@ -3,8 +3,8 @@
 import { readFile } from 'node:fs/promises';
 import * as glue from '../pkg/gossip_workshop_bg.js';
 import { instantiate } from '../www/engine/load.js';
-import { findFailure } from '../www/tools/workbench/find-failure/search.js';
-import { whatIfRequests } from '../www/tools/workbench/what-if/requests.js';
+import { findFailure } from '../www/tools/find-failure/search.js';
+import { whatIfRequests } from '../www/tools/what-if/requests.js';
 
 const SEEDS = [1, 2001, 4001];
 const BUDGET_MS = { failure: 3000, nothing: 10_000 };

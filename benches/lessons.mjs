@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { instantiate } from '../www/engine/load.js';
 import { COURSE } from '../www/lessons/course.js';
 import { scriptsOf, takesOf } from '../www/lessons/takes.js';
-import { runVariation } from '../www/lessons/variation.js';
+import { runVariation } from '../www/lessons/task/variation.js';
 import { cpuMs } from './cpu-time.mjs';
 
 /** @import { Lesson, Moment, Script } from '../www/lessons/types.js' */
@@ -24,7 +24,7 @@ async function load(root, instance) {
   const importFile = (/** @type {string} */ path) => import(`${pathToFileURL(resolve(root, path))}?${instance}`);
   const glue = await importFile('pkg/gossip_workshop_bg.js');
   await instantiate(glue, await readFile(resolve(root, 'pkg/gossip_workshop_bg.wasm')));
-  const { rehearse } = await importFile('www/lessons/rehearse.js');
+  const { rehearse } = await importFile('www/lessons/rehearsal/rehearse.js');
   /** @type {(script: Script) => Moment[]} */
   const play = (script) => rehearse(glue, script);
   return { glue, play };

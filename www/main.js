@@ -30,7 +30,7 @@ export async function start(
   try {
     checkBrowser();
     allowPageTranslation();
-    if (isSpeakerWindow()) return (await import('./lessons/speaker-window.js')).startSpeakerWindow();
+    if (isSpeakerWindow()) return (await import('./lessons/speaker/speaker-window.js')).startSpeakerWindow();
     const query = new URLSearchParams(location.search);
     const modes = new Modes();
     modes.set('embed', query.has('embed'));

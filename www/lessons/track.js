@@ -4,7 +4,7 @@
  */
 import { words } from '../words/words.js';
 import { factsOf, filled, shownOn, takesLong, wordsOf } from './takes.js';
-import { runVariation, variedCaption } from './variation.js';
+import { runVariation, variedCaption } from './task/variation.js';
 
 /** @import { Lesson, Moment, Script, Takes } from './types.js' */
 /** @import { Run } from '../session/run.js' */
@@ -25,7 +25,7 @@ export class Track {
   lesson;
   /** The results of the lesson as it is written. */
   #takes;
-  /** The run that the slider has put in the last step's place. @type {import('./variation.js').Variation | null} */
+  /** The run that the slider has put in the last step's place. @type {import('./task/variation.js').Variation | null} */
   variation = null;
   /** Whether that run is being brought on screen. The step stays over meanwhile. */
   isVarying = false;
@@ -300,7 +300,7 @@ export class Track {
     });
   }
 
-  /** Shows the last step with the slider at `index`. @param {number} index @param {import('./variation.js').Rehearse} rehearse */
+  /** Shows the last step with the slider at `index`. @param {number} index @param {import('./task/variation.js').Rehearse} rehearse */
   async vary(index, rehearse) {
     const { lesson } = this;
     if (!lesson.slider || !this.over) return;
@@ -318,14 +318,14 @@ export class Track {
 
   /**
    * Returns the medians at a position of the slider, without showing it.
-   * @param {import('./types.js').Slider} slider @param {number} index @param {import('./variation.js').Rehearse} rehearse
+   * @param {import('./types.js').Slider} slider @param {number} index @param {import('./task/variation.js').Rehearse} rehearse
    */
   async typicalAt(slider, index, rehearse) {
     if (index === this.variation?.index) return this.variation.typical;
     return (await this.#runVariation(slider, index, rehearse)).typical;
   }
 
-  /** @param {import('./types.js').Slider} slider @param {number} index @param {import('./variation.js').Rehearse} rehearse */
+  /** @param {import('./types.js').Slider} slider @param {number} index @param {import('./task/variation.js').Rehearse} rehearse */
   #runVariation(slider, index, rehearse) {
     return runVariation({ ...this.lesson, slider }, { setup: this.#scripts.main.setup, takes: this.#takes, index }, rehearse);
   }

@@ -1,4 +1,4 @@
-import { valueText } from '../../../www/lessons/variation.js';
+import { valueText } from '../../../www/lessons/task/variation.js';
 import { words } from '../../../www/words/words.js';
 import { expect, expectAccessible, test } from './fixtures.js';
 import { lessonOf, settled, stepOf } from './lesson.js';

@@ -1,7 +1,7 @@
 // What can be wrong with a lesson file, each mistake with the words in the file that it is about.
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { factsOf, filled, scriptsOf, takesOf } from '../../../www/lessons/takes.js';
-import { waitFor } from '../../../www/lessons/waits.js';
+import { waitFor } from '../../../www/lessons/rehearsal/waits.js';
 import glossary from '../../../www/words/en/glossary.js';
 import beliefs from '../../../www/overlays/beliefs/index.js';
 import looks from '../../../www/overlays/looks/index.js';

@@ -1,6 +1,6 @@
 // Plays a lesson for some seeds and judges each run.
-import { bandOf } from '../../../www/lessons/theory.js';
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { bandOf } from '../../../www/lessons/rehearsal/theory.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { scriptsOf, takesOf } from '../../../www/lessons/takes.js';
 import { seedsOf } from './seeds.js';
 

@@ -1,6 +1,6 @@
 // Loads a Markdown lesson against the real engine.
 import { loadLesson } from '../../../www/lessons/custom/load.js';
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { Track } from '../../../www/lessons/track.js';
 import { loadEngine } from './engine.js';
 

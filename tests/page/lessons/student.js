@@ -2,7 +2,7 @@
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { addressOf } from '../../../www/lessons/address.js';
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { words } from '../../../www/words/words.js';
 import { app, caption, frame, press } from '../app/app.js';
 import '../../../www/lessons/mount.js';

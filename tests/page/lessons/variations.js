@@ -1,7 +1,7 @@
 // Runs every position of a lesson's slider.
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { scriptsOf, takesOf } from '../../../www/lessons/takes.js';
-import { runVariation } from '../../../www/lessons/variation.js';
+import { runVariation } from '../../../www/lessons/task/variation.js';
 import { loadEngine } from './engine.js';
 
 const glue = await loadEngine();

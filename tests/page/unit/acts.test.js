@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct, settingsAt } from '../../../www/engine/acts.js';
-import { futureAt } from '../../../www/tools/compare/futures.js';
+import { futureAt } from '../../../www/tools/what-if/this-run/futures.js';
 
 test('a future has what was done before it parted, then its own; one that is gone has nothing', () => {
   const branch = { parted: 5e6, seen: 9e6, commands: ['6s kill 2'] };

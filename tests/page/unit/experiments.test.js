@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { spreadOf } from '../../../www/engine/rounds.js';
 import { COURSE } from '../../../www/lessons/course.js';
 import { openingAt } from '../../../www/session/opening.js';
-import { typicalOf } from '../../../www/tools/workbench/what-if/typical.js';
+import { typicalOf } from '../../../www/tools/what-if/in-general/typical.js';
 import { words } from '../../../www/words/words.js';
 import { app, caption, frame, open, press } from '../app/app.js';
 import { settle } from '../app/worker.js';

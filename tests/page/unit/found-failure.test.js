@@ -1,10 +1,10 @@
 // A found failure tells its steps as they happen, names its cause, and can be found again from a link.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { momentsOf, notesOf } from '../../../www/tools/workbench/find-failure/explanation.js';
-import { FailureReplay } from '../../../www/tools/workbench/find-failure/replay.js';
-import { findAgain, findFailure, recipeOf } from '../../../www/tools/workbench/find-failure/search.js';
-import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
+import { momentsOf, notesOf } from '../../../www/tools/find-failure/explanation.js';
+import { FailureReplay } from '../../../www/tools/find-failure/replay.js';
+import { findAgain, findFailure, recipeOf } from '../../../www/tools/find-failure/search.js';
+import { whatIfRequests } from '../../../www/tools/what-if/requests.js';
 import { loadEngine } from '../lessons/engine.js';
 
 const glue = await loadEngine();

@@ -1,10 +1,10 @@
 // Drives the page's clock through every lesson step and through seeded free play, and holds frames against the engine.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { resolveSpec } from '../../../www/lessons/board/view-specs.js';
 import { COURSE } from '../../../www/lessons/course.js';
 import { scriptsOf, takesOf } from '../../../www/lessons/takes.js';
 import { Track } from '../../../www/lessons/track.js';
-import { resolveSpec } from '../../../www/lessons/view-specs.js';
 import { VIEW_KINDS } from '../../../www/views/kinds.js';
 import { Page, settle, startEngine, textsOf } from '../frames/page.js';
 import { Record } from '../frames/record.js';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { statesByRound } from '../../../www/lessons/course/disease.js';
 import { COLORS, curvesSoFar } from '../../../www/lessons/growth.js';
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { loadEngine } from '../lessons/engine.js';
 
 const glue = await loadEngine();

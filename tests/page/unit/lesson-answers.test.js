@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { numberOf } from '../../../www/engine/facts.js';
 import { carts } from '../../../www/lessons/carts.js';
 import { COURSE } from '../../../www/lessons/course.js';
-import { verdictAt } from '../../../www/lessons/goals.js';
 import {
   allSay,
   epochOf,
@@ -16,6 +15,7 @@ import {
   servedBy,
   valuesOf,
 } from '../../../www/lessons/reading.js';
+import { verdictAt } from '../../../www/lessons/task/goals.js';
 import { count, words } from '../../../www/words/words.js';
 import { app, frame } from '../app/app.js';
 import { isSelected } from '../lessons/selected.js';

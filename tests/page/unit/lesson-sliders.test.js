@@ -1,12 +1,18 @@
 // Every position of every lesson's slider runs, has a caption that states its result, and follows its claim.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { stepFigure } from '../../../www/lessons/board/step-figure.js';
 import { COURSE } from '../../../www/lessons/course.js';
-import { rehearse } from '../../../www/lessons/rehearse.js';
-import { stepFigure } from '../../../www/lessons/step-figure.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { scriptsOf, shownOn } from '../../../www/lessons/takes.js';
+import {
+  runVariation,
+  valueText,
+  variedCaption,
+  variedScript,
+  variedTakes,
+} from '../../../www/lessons/task/variation.js';
 import { Track } from '../../../www/lessons/track.js';
-import { runVariation, valueText, variedCaption, variedScript, variedTakes } from '../../../www/lessons/variation.js';
 import { words } from '../../../www/words/words.js';
 import { LONGEST } from '../lessons/check.js';
 import { glue, load } from '../lessons/load.js';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COURSE } from '../../../www/lessons/course.js';
-import { splitAtTerms, termsIn, unexplainedTerms } from '../../../www/lessons/terms.js';
+import { splitAtTerms, termsIn, unexplainedTerms } from '../../../www/lessons/terms/terms.js';
 import glossary from '../../../www/words/en/glossary.js';
 import { AVAILABLE_LANGUAGES, speak, words } from '../../../www/words/words.js';
 import '../lessons/languages.js';

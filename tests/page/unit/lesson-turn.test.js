@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import riak from '../../../www/lessons/course/riak.js';
-import { LessonRecord } from '../../../www/lessons/lesson-commands.js';
+import { LessonRecord } from '../../../www/lessons/task/lesson-commands.js';
 import { drawTimerRing } from '../../../www/stage/marks/timer.js';
 import { FreePlay } from '../frames/free-play.js';
 import { play } from '../views/render.js';

@@ -8,7 +8,7 @@ import diagram from '../../../www/lessons/course/textbook.js';
 import fanout from '../../../www/lessons/course/what-buys-speed.js';
 import { treeOf, treeView } from '../../../www/lessons/gossip-tree.js';
 import { informedByRound } from '../../../www/lessons/reading.js';
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { scriptsOf, takesOf } from '../../../www/lessons/takes.js';
 import { words } from '../../../www/words/words.js';
 import { glue, markupOf, PHONE, PROJECTOR, play, view } from '../views/render.js';

@@ -1,7 +1,7 @@
 // Playing a lesson's script reads from the engine only what the steps need.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { rehearse } from '../../../www/lessons/rehearse.js';
+import { rehearse } from '../../../www/lessons/rehearsal/rehearse.js';
 import { loadEngine } from '../lessons/engine.js';
 
 const glue = await loadEngine();

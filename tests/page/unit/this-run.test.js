@@ -2,8 +2,8 @@
 import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { chartOf } from '../../../www/tools/compare/curves.js';
-import { traceBoth } from '../../../www/tools/compare/trace.js';
+import { chartOf } from '../../../www/tools/what-if/this-run/curves.js';
+import { traceBoth } from '../../../www/tools/what-if/this-run/trace.js';
 import { HISTORIES } from '../this-run/histories.js';
 import { app, frame, open, openThisRun, parse, press, readScreen, seekBoth, showResults } from '../this-run/screen.js';
 import { glue } from '../views/render.js';

@@ -7,8 +7,8 @@ import { runApi } from '../../../www/engine/serve.js';
 import { Playback } from '../../../www/session/playback.js';
 import { Run } from '../../../www/session/run.js';
 import { UndoStack } from '../../../www/session/undo.js';
-import { withSameChange } from '../../../www/tools/compare/futures.js';
 import { labelOf } from '../../../www/tools/replay/label.js';
+import { withSameChange } from '../../../www/tools/what-if/this-run/futures.js';
 import { loadEngine } from '../lessons/engine.js';
 import { Random } from '../random-play/random.js';
 

@@ -1,7 +1,7 @@
 // Answers that once hid a harm, or blamed a change for what both values share.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';
+import { captionOf, findingsOf } from '../../../www/tools/what-if/wording.js';
 import { ask, glue, measured, opened } from '../what-if/ask.js';
 
 const mediansOf = ({ findings }, id) => {

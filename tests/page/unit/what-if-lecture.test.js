@@ -3,7 +3,7 @@ import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OPENING } from '../../../www/session/opening.js';
-import { subjectOf } from '../../../www/tools/workbench/what-if/own-experiment.js';
+import { subjectOf } from '../../../www/tools/what-if/own-experiment.js';
 import { app, caption, frame, open, press } from '../app/app.js';
 import { until } from '../lessons/student.js';
 import { EXHAUSTIVE } from '../sampling.js';

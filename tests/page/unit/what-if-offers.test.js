@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../../www/engine/acts.js';
-import { anyField } from '../../../www/tools/workbench/what-if/controls.js';
-import { experimentRequests } from '../../../www/tools/workbench/what-if/experiment-requests.js';
-import { sideEffectsText } from '../../../www/tools/workbench/what-if/offers.js';
-import { prepareOwnRun } from '../../../www/tools/workbench/what-if/own-run.js';
-import { sweepOf } from '../../../www/tools/workbench/what-if/sweep.js';
-import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';
+import { anyField } from '../../../www/tools/what-if/controls.js';
+import { experimentRequests } from '../../../www/tools/what-if/in-general/experiment-requests.js';
+import { sideEffectsText } from '../../../www/tools/what-if/in-general/offers.js';
+import { sweepOf } from '../../../www/tools/what-if/in-general/sweep.js';
+import { prepareOwnRun } from '../../../www/tools/what-if/this-run/own-run.js';
+import { captionOf, findingsOf } from '../../../www/tools/what-if/wording.js';
 import { appOf, ask, client, glue, measured, opened, prepare, protocolOf, requests } from '../what-if/ask.js';
 import { answerHandover, worker } from '../what-if/lab.js';
 

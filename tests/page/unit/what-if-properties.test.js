@@ -1,7 +1,7 @@
 // What every answer of What if must hold, whatever the size and the settings that the lecturer has kept.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { measureWords } from '../../../www/tools/workbench/what-if/wording.js';
+import { measureWords } from '../../../www/tools/what-if/wording.js';
 import { EXHAUSTIVE } from '../sampling.js';
 import { ask, glue, protocolOf } from '../what-if/ask.js';
 import { neighborsOf, questionsAbout, SYSTEMS } from '../what-if/questions.js';

@@ -1,11 +1,11 @@
 // Asks What if's questions as the page does, without a browser.
 import { changeSetup } from '../../../www/session/setup.js';
-import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
-import { experimentText } from '../../../www/tools/workbench/what-if/offers.js';
-import { prepareExperiment } from '../../../www/tools/workbench/what-if/own-experiment.js';
-import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
-import { rowsOf } from '../../../www/tools/workbench/what-if/summary.js';
-import { captionOf, findingsOf } from '../../../www/tools/workbench/what-if/wording.js';
+import { Measurement, SampleCache } from '../../../www/tools/what-if/in-general/measurement.js';
+import { experimentText } from '../../../www/tools/what-if/in-general/offers.js';
+import { rowsOf } from '../../../www/tools/what-if/in-general/summary.js';
+import { prepareExperiment } from '../../../www/tools/what-if/own-experiment.js';
+import { whatIfRequests } from '../../../www/tools/what-if/requests.js';
+import { captionOf, findingsOf } from '../../../www/tools/what-if/wording.js';
 import { loadEngine } from '../lessons/engine.js';
 
 export const glue = await loadEngine();

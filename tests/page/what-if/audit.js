@@ -1,7 +1,7 @@
 // Holds What if's answers against the protocols' declarations, and against runs with other seeds.
-import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
-import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
-import { findingsOf, reasonText } from '../../../www/tools/workbench/what-if/wording.js';
+import { Measurement, SampleCache } from '../../../www/tools/what-if/in-general/measurement.js';
+import { whatIfRequests } from '../../../www/tools/what-if/requests.js';
+import { findingsOf, reasonText } from '../../../www/tools/what-if/wording.js';
 
 /** @import { Asked, Comparison, Glue } from '../../../www/engine/types.js' */
 /** @import { Step } from './steps.js' */

@@ -1,6 +1,7 @@
 // The questions that a class is likely to ask: each main setting one step each way, or to each of its choices.
+
+import { isAdjustable, mainFields } from '../../../www/tools/what-if/controls.js';
 import { stepped } from '../../../www/tools/workbench/values.js';
-import { isAdjustable, mainFields } from '../../../www/tools/workbench/what-if/controls.js';
 import { appOf, catalog, glue, opened } from './ask.js';
 
 /** One step of these shows little, so they also get the value that a lecturer would type. */

@@ -1,7 +1,7 @@
 // Every step that a class can take in What if, from the run that `?protocol=NAME` opens.
 import { amountOf } from '../../../www/engine/amount.js';
 import { described } from '../../../www/tools/share/shape.js';
-import { controlsOf } from '../../../www/tools/workbench/what-if/controls.js';
+import { controlsOf } from '../../../www/tools/what-if/controls.js';
 
 /** @import { Glue, Setup } from '../../../www/engine/types.js' */
 /**

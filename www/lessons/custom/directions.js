@@ -3,7 +3,7 @@ import { parseDuration } from '../../engine/duration.js';
 import { parseNodes } from '../../views/focus.js';
 import { kindsWith, VIEW_KINDS } from '../../views/kinds.js';
 import { words } from '../../words/words.js';
-import { nodesIn, WAIT_EXAMPLES, waitFor } from '../waits.js';
+import { nodesIn, WAIT_EXAMPLES, waitFor } from '../rehearsal/waits.js';
 import { closest, unknown } from './lesson-error.js';
 import { readStageDirection, STAGE_KEYWORDS } from './staging.js';
 

@@ -1,7 +1,7 @@
 /** Tells an author what happened in a step whose condition never held. */
 import { isUp } from '../../engine/frame.js';
 import { count, seconds, translated, words } from '../../words/words.js';
-import { nodesIn } from '../waits.js';
+import { nodesIn } from '../rehearsal/waits.js';
 
 /** @import { Frame } from '../../engine/types.js' */
 

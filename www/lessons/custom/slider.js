@@ -1,7 +1,7 @@
 /** The `slider` line of a Markdown lesson: `slider loss 0% 25% 50%`. */
 import { settingsAt } from '../../engine/acts.js';
 import { translated, words } from '../../words/words.js';
-import { variedScript } from '../variation.js';
+import { variedScript } from '../task/variation.js';
 import { neverHappens } from './outcome.js';
 import { stagedNodes } from './staging.js';
 

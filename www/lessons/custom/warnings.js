@@ -3,7 +3,7 @@ import { el } from '../../ui/dom.js';
 import { frameLoop } from '../../ui/frame-loop.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
-import { way } from '../strip.js';
+import { way } from '../board/strip.js';
 import { warningMessages } from './warning-order.js';
 
 /** @import { Line } from './lesson-error.js' */

@@ -1,7 +1,7 @@
 /** Runs the lessons of a plan off screen, for the numbers and figures of its worksheet and answer key. */
 import { replay } from '../../views/slides/replay.js';
 import { stillOf } from '../../views/slides/slide.js';
-import { stepFigure } from '../step-figure.js';
+import { stepFigure } from '../board/step-figure.js';
 import { defaultSlides } from './worksheet-slides.js';
 
 /**

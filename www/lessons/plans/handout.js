@@ -4,7 +4,7 @@ import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { printedSlide } from '../custom/slide-view.js';
 import { wordsOf } from '../takes.js';
-import { answerWords, taskWords } from '../turn.js';
+import { answerWords, taskWords } from '../task/turn.js';
 import { itemsAddedAt, slidesOf } from './worksheet-slides.js';
 
 /** @import { Chapter } from './handout-data.js' */

@@ -2,12 +2,12 @@
 import { Dialog } from '../../ui/dialog.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
+import { way } from '../board/strip.js';
 import { COURSE } from '../course.js';
+import { checkLessons } from '../custom/edits.js';
 import { LessonError } from '../custom/lesson-error.js';
 import { minutesOf } from '../custom/outline.js';
 import { myPlans, namedLessons, refreshed } from '../custom/store.js';
-import { checkLessons } from '../edits.js';
-import { way } from '../strip.js';
 import { wordsOf } from '../takes.js';
 import { openHandout } from './handout.js';
 import { prepareHandouts } from './handout-data.js';

@@ -6,7 +6,7 @@ import { specialZero } from '../../captions/zeros.js';
 import { amountOf } from '../../engine/amount.js';
 import { durationUs } from '../../engine/pace.js';
 import { usesRounds } from '../../session/setup.js';
-import { countedInRounds, SPREAD_TIMES, wholeMedian } from '../workbench/what-if/measurement.js';
+import { countedInRounds, SPREAD_TIMES, wholeMedian } from '../what-if/in-general/measurement.js';
 import { METRIC_PREFIX } from './question.js';
 import { column, sweepCsv, unitOf } from './results.js';
 import { sweep } from './sweep.js';
