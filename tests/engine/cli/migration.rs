@@ -136,7 +136,8 @@ fn a_run_that_was_saved_at_its_start_still_says_that_its_model_has_changed() {
 #[test]
 fn a_flag_for_a_removed_setting_says_to_leave_it_out() {
     let lab = Lab::new("old-flags");
+    let advice = "This setting has been removed, because only one model remains. Leave it out.";
     for flag in ["tcp=ideal", "tcp=full", "model=measured"] {
-        lab.refuses(&format!("run swim --set {flag}"), "has been removed");
+        lab.refuses(&format!("run swim --set {flag}"), advice);
     }
 }
