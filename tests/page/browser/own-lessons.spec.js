@@ -1,9 +1,9 @@
 // A teacher's material is neither lost nor leaked: notes, edits, two tabs, a full storage, handouts and the speaker's view.
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { packWithNotes, single } from '../../../www/lessons/plans/plan.js';
 import { unpack } from '../../../www/session/link.js';
 import words from '../../../www/words/en.js';
+import { readReleased } from '../released.js';
 import { saveAs } from './downloads.js';
 import { dropFile, expect, newProfile, openRun, press, test } from './fixtures.js';
 import { finishStep, settled, stepOf } from './lesson.js';
@@ -83,11 +83,18 @@ test('students get no notes, and the teacher keeps hers in any tab and in her co
 });
 
 test('an old link keeps its notes across a reload, but not in the address bar', async ({ page }) => {
-  await page.goto(`index.html#${await packWithNotes(single(NOTES))}`);
+  // This release put a lesson's notes in its link. Both are in the first step.
+  const link = JSON.parse(readReleased('210a2ea/links.json')).lesson_step_2;
+  const notes = ['A private note: ask for a guess first.', 'Another private note.'];
+  await page.goto(`index.html${link.replace('step=2', 'step=1')}`);
   await finishStep(page, 'custom/1');
-  expect(await planIn(page.url())).not.toContain('PRIVATE');
+  const inAddress = await planIn(page.url());
+  expect(inAddress).toContain('Loss and fanout');
+  expect(inAddress).not.toContain('private note');
   await page.reload();
-  await expectNotes(page, true);
+  await finishStep(page, 'custom/1');
+  const speaker = await speakerView(page);
+  for (const note of notes) await expect(speaker.locator('body')).toContainText(note);
 });
 
 test('an edit reaches the player, a reload, Share and the handouts', async ({ page }) => {

@@ -3,6 +3,7 @@ import '../app/window.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { lineCaption, lineWords } from '../../../www/captions/story-lines.js';
+import { storeIn } from '../../../www/engine/questions.js';
 import { nodeCard } from '../../../www/overlays/card/node-card.js';
 import { loadLanguage, speak } from '../../../www/words/words.js';
 import { app, frame, open, press } from '../app/app.js';
@@ -16,17 +17,23 @@ async function start(scenario, seconds = 0) {
 
 const besideStage = () => document.querySelector('.stage-events').textContent.replaceAll('\u00a0', ' ');
 const lastLine = () => app.run.shown.story.lines.at(-1);
+const onReplicas = () => storeIn(app.run.shown).copies.flatMap(({ values }) => values);
 
 test('each write to a store has an item that no replica shows, while any is left', async () => {
   for (const protocol of ['riak', 'cassandra', 'dynamo']) {
     await start(`protocol ${protocol}; nodes 6; at 0s put 1`, 5);
-    for (let write = 0; write < 15; write += 1) await press('put');
-    await app.run.seek(20e6);
-    await frame(0);
-    const items = app.run.shown.story.lines.flatMap(({ event }) => (event.action === 'write' ? event.value : []));
-    // The scenario's own item may return once it has been overwritten.
-    assert.notEqual(items[1], items[0], protocol);
-    assert.equal(new Set(items.slice(1)).size, 15, `${protocol}: ${items}`);
+    const items = [];
+    for (let write = 0; write < 15; write += 1) {
+      const before = onReplicas();
+      await press('put');
+      await app.run.seek(app.run.shown.now + 1e6);
+      await frame(0);
+      const item = app.run.acts.at(-1).command.words.at(-1);
+      assert.ok(before.length > 0 && !before.includes(item), `${protocol}: ${item} was written over ${before}`);
+      assert.ok(onReplicas().includes(item), `${protocol}: no replica has ${item}`);
+      items.push(item);
+    }
+    assert.equal(new Set(items).size, 15, `${protocol}: ${items}`);
   }
 });
 
