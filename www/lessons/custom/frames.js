@@ -40,8 +40,9 @@ export class FrameReader {
   read(markup) {
     const { line, extras } = this.#cursor;
     const isStack = STACK.test(markup);
+    const isLayered = isStack && markup.includes('r-stack');
     if (!this.#open && (isStack || (FRAGMENT.test(markup) && LEAVING.test(markup)))) {
-      const extra = { type: /** @type {const} */ ('frames'), line, last: line, isStack };
+      const extra = { type: /** @type {const} */ ('frames'), line, last: line, isStack, isLayered };
       extras.push(extra);
       this.#open = { extra, depth: 0 };
     }
@@ -76,7 +77,8 @@ export function magicMoveFrames(code, line) {
 
 /**
  * Marks the items that give way: all of a leaving fragment, and a stack's up to its last fragment.
- * @param {{ line: number, isFragment?: boolean, isTransient?: boolean, spans?: { isFragment?: boolean }[] }[]} items
+ * @param {{ type?: string, line: number, isFragment?: boolean, isTransient?: boolean,
+ *   spans?: { isFragment?: boolean }[] }[]} items
  *   Headings too, in the order of their lines, with their fragments marked.
  * @param {Block[]} blocks
  */
@@ -91,6 +93,9 @@ export function markFrames(items, blocks) {
     const isAbove = start === end && block.line === block.last;
     const within = items.slice(isAbove ? Math.max(0, start - 1) : start, end);
     const lastFrame = within.findLastIndex(({ isFragment, spans }) => isFragment || spans?.[0]?.isFragment);
-    for (const item of block.isStack ? within.slice(0, Math.max(0, lastFrame)) : within) item.isTransient = true;
+    // Text that follows the last picture lies on top of it, as a label.
+    const base = block.isLayered ? within.findLast(({ type }) => type === 'images') : undefined;
+    const leaving = block.isStack ? within.slice(0, Math.max(0, lastFrame)) : within;
+    for (const item of leaving) if (item !== base) item.isTransient = true;
   }
 }
