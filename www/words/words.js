@@ -97,7 +97,7 @@ export function systemName(protocol, knobs) {
 }
 
 /** What a node is for who believes this of it. @param {number} belief */
-export const beliefWord = (belief) => (belief === BELIEF.DEAD && crashed ? crashed : words.beliefs[belief]);
+export const beliefWord = (belief) => (belief === BELIEF.DEAD && crashed ? translated(crashed) : words.beliefs[belief]);
 
 /** The big number on top. @param {Frame} frame */
 export function headline(frame) {

@@ -5,11 +5,12 @@ import { test } from 'node:test';
 import { engineText, untranslated } from '../../../scripts/translations/engine-text.mjs';
 import { hashOf } from '../../../scripts/translations/record.mjs';
 import { loadTranslation, pairEntries, statusOf, TRANSLATED_LANGUAGES } from '../../../scripts/translations/status.mjs';
+import { BELIEF } from '../../../www/engine/frame.js';
 import { COURSE } from '../../../www/lessons/course.js';
 import { filled, wordsOf } from '../../../www/lessons/takes.js';
 import { withFallback } from '../../../www/words/fallback.js';
 import { translatorOf } from '../../../www/words/translator.js';
-import { AVAILABLE_LANGUAGES, LANGUAGES, speak, words } from '../../../www/words/words.js';
+import { AVAILABLE_LANGUAGES, beliefWord, callCrashed, LANGUAGES, speak, words } from '../../../www/words/words.js';
 import { LONGEST } from '../lessons/check.js';
 import { loadEngine } from '../lessons/engine.js';
 import '../lessons/languages.js';
@@ -99,6 +100,17 @@ test('a reply that begins with a node is translated within its log line', () => 
     translate('Node 1 replies: Node 2 is already leaving.'),
     'Knoten 1 antwortet: Knoten 2 tritt schon aus.',
   );
+});
+
+test("a protocol's word for a crashed node follows the language", (t) => {
+  t.after(() => speak('en'));
+  t.after(() => callCrashed(''));
+  callCrashed('failed');
+  const said = ['en', 'de', 'es'].map((language) => {
+    speak(language);
+    return beliefWord(BELIEF.DEAD);
+  });
+  assert.deepEqual(said, ['failed', 'ausgefallen', 'caído']);
 });
 
 for (const language of TRANSLATED_LANGUAGES) {
