@@ -233,7 +233,7 @@ export default {
   'Largest error': 'Größter Fehler',
   'Offered load per node': 'Sendelast pro Knoten',
   'How strongly node # suspects node #': 'Wie stark Knoten # Knoten # verdächtigt',
-  'How long node # has waited for node #': 'Wie lange Knoten # schon auf Knoten # wartet',
+  'How long node # has waited for node #': 'Wie lange Knoten # auf Knoten # wartet',
   'How long node # has suspected node #': 'Wie lange Knoten # schon Knoten # verdächtigt',
   nodes: 'Knoten',
   'running nodes': 'laufende Knoten',

@@ -53,7 +53,7 @@ export const program = {
   header: (/** @type {number} */ line) => `La línea ${line} es la cabecera.`,
   challengeChanged: 'El reto ha cambiado. Pulsa Revisar para ver los nuevos puntos.',
   outdatedScores:
-    'Estos puntos están desactualizados, porque los enlaces o la semilla han cambiado. Pulsa Revisar otra vez.',
+    'Estos puntos están desactualizados, porque los enlaces o la semilla han cambiado. Pulsa «Revisar» otra vez.',
   openExport: 'Abrir un archivo CSV',
   saveGrades: 'Guardar las notas (CSV)',
   sharesProgram: 'El programa del editor. El enlace ejecuta sus pruebas.',

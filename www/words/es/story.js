@@ -114,7 +114,7 @@ export const storyLines = {
     forcedFailover: (a) => `Failover forzado ${place(a)}`,
     takeover: (a) => `Relevo sin votación ${place(a)}`,
     repair: (_action) => 'Reparación iniciada',
-    'speed-up': (a) => `Fin de la demora en ${withArticle(a.nodes)}`,
+    'speed-up': (a) => `Fin de la ralentización en ${withArticle(a.nodes)}`,
   },
   observed: {
     inject: (a) =>

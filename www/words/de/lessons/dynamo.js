@@ -53,7 +53,7 @@ export default {
     'Reihe nach, aber nicht maßstäblich. Echte Knoten haben je viele Tokens. Gossip verbreitet nur die ' +
     'Ringmitgliedschaft, die ein Absturz nicht ändert. DynamoDB ist ein anderes System: Es wählt Leader und nutzt ' +
     'kein Gossip.',
-  next: '{click} Knoten 3, und drück dann auf „In den Warenkorb“. Wer springt ein?',
+  next: '{click} Knoten 3, um ihn auszuschalten, und drück „In den Warenkorb“. Wer behält den Hint?',
   nextAnswer:
     'Knoten 5. Er folgt in der Präferenzliste direkt auf die drei Replikate und ist daher der Ersatz für Knoten 3.',
 };

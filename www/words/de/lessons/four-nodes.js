@@ -5,7 +5,7 @@ export default {
     'Pro Runde sendet jeder Knoten, der ein Update hat, es an einen zufälligen der drei anderen. Knoten 1 hat ' +
     'gerade „{pizza}“ geschrieben.',
   steps: {
-    talk: 'Vier Knoten senden im Takt und hören nie auf. Knoten 1 schreibt ein Update: „{pizza}“.',
+    talk: 'Vier Knoten wählen ihr Essen und senden endlos im Takt. Knoten 1 schreibt ein Update: „{pizza}“.',
     guess: 'Keiner hat das Sagen. Pro Runde sendet jeder mit dem Update es an einen zufälligen anderen.',
     second: [
       'Jetzt senden zwei Knoten.',

@@ -18,7 +18,7 @@ export default {
       'Anti-Entropie: Zufällige Paare vergleichen alle ihre Daten und hören nie auf.',
       'Bei Anti-Entropie vergleichen zufällige Paare immer wieder ihre Daten. Das schließt die Lücken.',
     ],
-    end: 'Bei 50 % Verlust verfehlte das Gerücht {left} von {nodes} Knoten. Bis alle es hatten: {total}.',
+    end: 'Bei 50 % Verlust verfehlte das Gerücht {left} von {nodes} Knoten. Bis zu allen: {total}.',
   },
   question: 'Wie viele Knoten verpassen wohl das Update?',
   options: {
@@ -30,7 +30,7 @@ export default {
   why:
     'Im Schnitt kommen zwei von vier Nachrichten an: genug für die meisten Knoten, selten für alle. In {early} der ' +
     'Läufe fehlen die meisten, in {complete} keiner.',
-  takeaway: 'Gerüchte verfehlen Knoten. Anti-Entropie erledigt den Rest.',
+  takeaway: 'Gerüchte lassen Lücken. Anti-Entropie schließt sie.',
   labels: {
     informed: 'Knoten mit dem Update',
     rounds: 'Runden',

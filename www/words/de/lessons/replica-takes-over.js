@@ -30,7 +30,7 @@ export default {
       'PFAIL kam nach {suspicion}: Warten aufs nächste PING, dann 2 s Timeout. Den Rest brauchte die Wahl.',
     ],
   },
-  question: 'Jeder kann abgetrennt sein. Wer muss 1 für tot halten?',
+  question: 'Jeder kann isoliert sein. Wer muss Knoten 1 für tot halten?',
   options: {
     one: 'Irgendein Master',
     replica: 'Die Replik von Knoten 1',

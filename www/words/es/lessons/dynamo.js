@@ -51,7 +51,7 @@ export default {
     'También está en el anillo, como los nodos 6 y 8, pero ahí solo se dibuja la lista de preferencia, en orden ' +
     'aunque no a escala. Los nodos reales tienen muchos tokens cada uno. El gossip solo propaga la membresía del ' +
     'anillo, que no cambia con una caída. DynamoDB es otro sistema: elige líderes y no usa gossip.',
-  next: '{click} el nodo 3 y pulsa después «Añadir al carrito». ¿Quién lo suple?',
+  next: '{click} el nodo 3 para apagarlo y pulsa «Añadir al carrito». ¿Quién guarda el hint?',
   nextAnswer:
     'El nodo 5. Es el primero tras las tres réplicas en la lista de preferencia, así que es el suplente del nodo 3.',
 };

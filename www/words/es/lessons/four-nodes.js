@@ -5,7 +5,7 @@ export default {
     'En cada ronda, cada nodo que tiene una actualización la envía a uno de los otros tres, al azar. El nodo 1 ' +
     'acaba de escribir «{pizza}».',
   steps: {
-    talk: 'Cuatro nodos envían a la vez y nunca paran. El nodo 1 escribe una actualización: «{pizza}».',
+    talk: 'Cuatro nodos eligen comida. Envían a la vez, sin parar. El 1 escribe una actualización: «{pizza}».',
     guess: 'Nadie manda. Una vez por ronda, cada nodo con la actualización la envía a otro al azar.',
     second: [
       'Ahora envían dos nodos.',

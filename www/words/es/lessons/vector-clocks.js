@@ -6,7 +6,7 @@ export default {
     '2 añade ensalada, [n2: 2, n4: 0], y el nodo 4 añade té, [n2: 1, n4: 1]. Una versión sustituye a otra solo ' +
     'si ninguno de sus contadores es menor.',
   steps: {
-    first: '¿Qué carrito es más nuevo? Su reloj vectorial cuenta escrituras de los nodos 2 (n2) y 4 (n4).',
+    first: '¿Qué carrito es más nuevo? Su reloj vectorial cuenta escrituras vía los nodos 2 (n2) y 4 (n4).',
     left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
     right: 'Una partición oculta la ensalada al nodo 4. Añade té, y su propio contador sube a 1.',
     guess: 'Una versión sustituye a otra solo si ninguno de sus contadores es menor.',
