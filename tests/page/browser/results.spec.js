@@ -15,10 +15,10 @@ async function open(page, address, name, text) {
   await dropFile(page, name, text);
 }
 
-test('a run that was saved with words under a merge rule names the correction, and no word wins', async ({ page }) => {
+test('a run that was saved with words under a merge rule says that it changed, and no word wins', async ({ page }) => {
   const commands = 'at 1s inject 1 pizza; at 1s inject 3 sushi\n# stands at 20000000 us, digest 0123456789abcdef';
   await open(page, '', 'union.gossip', `gossip 1; protocol anti-entropy; set merge union; ${commands}`);
-  await expect(page.getByText('the merge rule now also applies')).toBeVisible();
+  await expect(page.getByRole('alert')).toContainText(en.share.corrected);
   await afterCaption(page, (options) => expect(page.locator('#sentence')).toContainText('All four have', options));
 });
 
