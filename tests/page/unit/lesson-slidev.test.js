@@ -91,7 +91,7 @@ test('a label in an r-stack leaves its picture in place, whereas v-switch replac
     projected(await load(deck(`\n# Frames\n\n${frames}`, ''))).findLast((step) => step.startsWith('Frames'));
   assert.match(await last(`<div class="r-stack">\n${picture}\n<p class="fragment">Label</p>\n</div>`), /Ring.*Label/s);
   const templates = `<template #1>\n\n${picture}\n\n</template>\n<template #2>\n\nLabel\n\n</template>`;
-  assert.match(await last(`<v-switch>\n${templates}\n</v-switch>`), /^Frames \| Label$/);
+  assert.match(await last(`<v-switch>\n${templates}\n</v-switch>`), /^Frames \| ¶ Label$/);
 });
 
 test('magic-move shows its first frame with the question, and its second after a press', async () => {
