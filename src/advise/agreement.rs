@@ -215,8 +215,10 @@ enum MayOmit {
 impl MayOmit {
     fn of_node(node: &Matcher) -> Self {
         let targets = node.find("target -target");
-        let mut targets = targets.iter().flat_map(|entry| entry.value.split(','));
-        let is_distributor = targets.any(|target| ["all", "distributor", "write"].contains(&target));
+        let mut names = targets.iter().flat_map(|entry| entry.value.split(','));
+        // A command without a target runs `all`.
+        let is_default = targets.is_empty() && node.launches().any(|launch| !launch.is_image);
+        let is_distributor = is_default || names.any(|name| ["all", "distributor", "write"].contains(&name));
         if lacks_file(node) { Self::Anything } else { Self::Unused { is_distributor } }
     }
 

@@ -70,7 +70,7 @@ pub struct Matcher<'a> {
     pub ring: Option<Ring>,
     /// The number of instances to which the ring sends each write, if a write needs a quorum of them.
     pub replication_factor: Option<u32>,
-    /// Whether the only fault is that two lines exclude each other.
+    /// Whether the only fault is that a file has both `replicaof` and cluster mode.
     pub is_contradictory: bool,
     /// The reason why gossip is off, or `None` if it is on.
     pub off: Option<String>,

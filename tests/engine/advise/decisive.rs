@@ -244,6 +244,9 @@ fn a_distributor_judges_the_ring_by_its_own_timeout() {
         format!("services: {{a: {ingester}, b: {}}}", node(target))
     };
     assert_refused(&compose("-target=distributor"), "mimir", "for one node and");
+    let script =
+        "mimir -memberlist.join=a\nmimir -target=ingester -memberlist.join=a -ingester.ring.heartbeat-timeout=10m";
+    assert_refused(script, "mimir", "for one node and");
     assert_eq!(read(&compose("-target=compactor"), None).unwrap().ring.unwrap().heartbeat_timeout, 600.0);
 }
 
