@@ -1,5 +1,5 @@
 /**
- * The contract between views and their hosts. See docs/views.md.
+ * The contract between views and their hosts. See docs/extending.md.
  *
  *     spec ──load(source, spec)──▶ data ──draw(data, spec, canvas)──▶ drawing ──figure()──▶ <svg>
  *

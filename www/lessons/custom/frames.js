@@ -76,7 +76,8 @@ export function magicMoveFrames(code, line) {
 }
 
 /**
- * Marks the items that give way: all of a leaving fragment, and a stack's up to its last fragment.
+ * Marks the items that give way: all of a leaving fragment, and a stack's up to its last fragment, except the last
+ * picture of an r-stack.
  * @param {{ type?: string, line: number, isFragment?: boolean, isTransient?: boolean,
  *   spans?: { isFragment?: boolean }[] }[]} items
  *   Headings too, in the order of their lines, with their fragments marked.

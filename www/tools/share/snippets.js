@@ -1,4 +1,4 @@
-/** HTML that puts the page on a slide of another tool. lessons/host-deck.js has the page's side of the messages. */
+/** HTML that puts the page on a slide of another tool. lessons/speaker/host-deck.js has the page's side of the messages. */
 
 /** @typedef {'reveal' | 'marp'} SlideTool */
 
