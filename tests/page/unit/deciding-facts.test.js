@@ -208,6 +208,13 @@ test('every range of slots has its label', () => {
   }
 });
 
+test('a bar with room to wrap shows each range’s slots and master', () => {
+  const { engine } = play('protocol redis; nodes 14', 1);
+  const texts = stageOf(engine, STAGES.besideEvents, { asks: true })().texts.map(({ text }) => text);
+  // Seven masters share 16,384 slots, so each has 2,340 or 2,341.
+  assert.ok(texts.includes('0–2340: 1') && texts.includes('14043–16383: 7'), String(texts));
+});
+
 test('in the workbench, More has the actions that have only a key in free play', async () => {
   await visit('', 'protocol swim; nodes 12');
   const entries = () => all('#more [data-action]').map(({ dataset }) => dataset.action);
