@@ -76,8 +76,8 @@ export function magicMoveFrames(code, line) {
 }
 
 /**
- * Marks the items that give way: all of a leaving fragment, and a stack's up to its last fragment, except the last
- * picture of an r-stack.
+ * Sets `isTransient` on the items that a later press removes: the contents of a fragment that fades out, and everything
+ * before a stack's last fragment. An r-stack keeps its last picture.
  * @param {{ type?: string, line: number, isFragment?: boolean, isTransient?: boolean,
  *   spans?: { isFragment?: boolean }[] }[]} items
  *   Headings too, in the order of their lines, with their fragments marked.

@@ -1,4 +1,7 @@
-/** HTML that puts the page on a slide of another tool. lessons/speaker/host-deck.js has the page's side of the messages. */
+/**
+ * Builds the HTML that embeds the page in a slide deck. The embedded page handles the deck's messages in
+ * lessons/speaker/host-deck.js.
+ */
 
 /** @typedef {'reveal' | 'marp'} SlideTool */
 
