@@ -85,6 +85,30 @@ for (const [name, frames] of Object.entries(FRAMES)) {
   });
 }
 
+// https://revealjs.com/fragments/: fade-out starts visible, and current-visible stays until the next fragment.
+test('a fragment that leaves takes as many presses as in reveal.js', async () => {
+  const cases = {
+    '<p class="fragment current-visible">One</p>': ['Before', 'Before One After'],
+    '<div class="fragment fade-in-then-out">\n\nOne\n\nTwo\n\n</div>': ['Before', 'Before One Two After'],
+    '<p class="fragment fade-out">One</p>': ['Before One', 'Before After'],
+    'One <!-- .element: class="fragment fade-out" -->': ['Before One', 'Before After'],
+    '<div v-click.hide>One</div>': ['Before One', 'Before After'],
+    'One <span class="fragment current-visible">Two</span>\n\n<p class="fragment">Three</p>': [
+      'Before One',
+      'Before One Two',
+      'Before One Two Three After',
+    ],
+  };
+  for (const [fragment, expected] of Object.entries(cases)) {
+    const markdown = deck(`\n# Frames\n\n\`\`\`js\nBefore\n\`\`\`\n\n${fragment}\n\nAfter`, '');
+    for (const source of [markdown, studentsCopy(markdown)]) {
+      const steps = projected(await load(source)).filter((step) => step.startsWith('Frames'));
+      const seen = steps.map((step) => step.match(/Before|One|Two|Three|After/g).join(' '));
+      assert.deepEqual(seen, expected, fragment);
+    }
+  }
+});
+
 test('a label in an r-stack leaves its picture in place, whereas v-switch replaces it', async () => {
   const picture = '<img alt="Ring" src="a.png">';
   const last = async (frames) =>

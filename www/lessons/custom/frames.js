@@ -3,15 +3,29 @@ import { dedented } from './cursor.js';
 import { FENCE, FRAGMENT } from './syntax.js';
 
 /** @import { Block } from './blocks.js' */
-/** @import { Cursor } from './cursor.js' */
+/** @import { Cursor, Extra } from './cursor.js' */
 
 /** Each fragment in such a container replaces what came before it: reveal.js, Quarto and Slidev. */
 const STACK = /(class=["']?([^"'>]*\s)?|^\s*:{3,}.*)r-stack\b|<v-switch\b/;
 /** A fragment that a later press hides: reveal.js, Quarto and Slidev. */
-export const LEAVING =
-  /(class=[^>]*["'\s]|\{[^{}]*\.)(fade-out|fade-in-then-out|current-visible)\b|v-click([.-]| )hide\b/;
+const LEAVING = /(class=[^>]*["'\s]|\{[^{}]*\.)(fade-out|fade-in-then-out|current-visible)\b|v-click([.-]| )hide\b/;
+/** The end of a match of `LEAVING`, if the fragment is visible before any press. */
+const STARTS_SHOWN = /(fade-out|hide)$/;
 const OPENER = /^\s*:{3,}\s*[^\s:]|<(div|v-switch|v-click)\b/gi;
 const CLOSER = /^\s*:{3,}\s*$|<\/(div|v-switch|v-click)>/gi;
+
+/**
+ * Returns the frames that start on a line, or null if none do.
+ * @param {string} markup
+ * @param {number} line
+ * @returns {Extract<Extra, { type: 'frames' }> | null}
+ */
+export function framesAt(markup, line) {
+  const isStack = STACK.test(markup);
+  if (isStack) return { type: 'frames', line, last: line, isStack, isLayered: markup.includes('r-stack') };
+  const leaving = FRAGMENT.test(markup) && LEAVING.exec(markup);
+  return leaving ? { type: 'frames', line, last: line, isStack, startsShown: STARTS_SHOWN.test(leaving[0]) } : null;
+}
 
 /** Follows one slide's lines into and out of its frames. */
 export class FrameReader {
@@ -39,10 +53,8 @@ export class FrameReader {
   /** @param {string} markup The cursor's line, without its code. */
   read(markup) {
     const { line, extras } = this.#cursor;
-    const isStack = STACK.test(markup);
-    const isLayered = isStack && markup.includes('r-stack');
-    if (!this.#open && (isStack || (FRAGMENT.test(markup) && LEAVING.test(markup)))) {
-      const extra = { type: /** @type {const} */ ('frames'), line, last: line, isStack, isLayered };
+    const extra = !this.#open && framesAt(markup, line);
+    if (extra) {
       extras.push(extra);
       this.#open = { extra, depth: 0 };
     }
@@ -59,11 +71,11 @@ export class FrameReader {
  * Returns the listings within Slidev's `magic-move` block as frames. Slidev ignores the text between them.
  * @param {string[]} code
  * @param {number} line Of the block's opening fence.
- * @returns {import('./cursor.js').Extra[]}
+ * @returns {Extra[]}
  */
 export function magicMoveFrames(code, line) {
   const fences = [...code.keys()].filter((index) => FENCE.test(code[index]));
-  /** @type {import('./cursor.js').Extra[]} */
+  /** @type {Extra[]} */
   const extras = [{ type: 'frames', line, last: line + code.length, isStack: true }];
   for (let index = 0; index < fences.length; index += 2) {
     const start = line + 1 + fences[index];
@@ -77,7 +89,7 @@ export function magicMoveFrames(code, line) {
 
 /**
  * Sets `isTransient` on the items that a later press removes: the contents of a fragment that fades out, and everything
- * before a stack's last fragment. An r-stack keeps its last picture.
+ * before a stack's last fragment. An r-stack keeps its last picture, and a paragraph stays if only some words fade out.
  * @param {{ type?: string, line: number, isFragment?: boolean, isTransient?: boolean,
  *   spans?: { isFragment?: boolean }[] }[]} items
  *   Headings too, in the order of their lines, with their fragments marked.
@@ -93,6 +105,9 @@ export function markFrames(items, blocks) {
     // A comment below a paragraph gives its class to that paragraph.
     const isAbove = start === end && block.line === block.last;
     const within = items.slice(isAbove ? Math.max(0, start - 1) : start, end);
+    const [first] = within;
+    if (!block.isStack && !first?.isFragment && !first?.spans?.every(({ isFragment }) => isFragment)) continue;
+    if (block.startsShown) first.isFragment = false;
     const lastFrame = within.findLastIndex(({ isFragment, spans }) => isFragment || spans?.[0]?.isFragment);
     // Text that follows the last picture lies on top of it, as a label.
     const base = block.isLayered ? within.findLast(({ type }) => type === 'images') : undefined;
