@@ -200,8 +200,9 @@ test('every range of slots has its label', () => {
     for (const size of [STAGES.besideEvents, STAGES.workbench, STAGES.phone]) {
       const { engine } = play(`protocol redis; nodes ${nodes}`, 1);
       const { scene, texts } = stageOf(engine, size, { asks: true })();
-      const { y, height } = scene.layout.bar;
-      const onBar = texts.filter((one) => Math.abs(one.y - y) < height / 2 && !one.text.startsWith('Who serves'));
+      const { bar, hasBarScale, letters } = scene.layout;
+      const [top, bottom] = [bar.y - bar.height / 2, bar.y + bar.height / 2 - (hasBarScale ? letters : 0)];
+      const onBar = texts.filter(({ y, text }) => y > top && y < bottom && !text.startsWith('Who serves'));
       const masters = scene.frame.range_answers.filter(Boolean).length;
       assert.equal(onBar.length, masters, `${nodes} nodes at ${size.width} px`);
     }
@@ -213,6 +214,16 @@ test('a bar with room to wrap shows each range’s slots and master', () => {
   const texts = stageOf(engine, STAGES.besideEvents, { asks: true })().texts.map(({ text }) => text);
   // Seven masters share 16,384 slots, so each has 2,340 or 2,341.
   assert.ok(texts.includes('0–2340: 1') && texts.includes('14043–16383: 7'), String(texts));
+});
+
+test('on a phone, a scale below the bar gives each range’s first slot', () => {
+  const { engine } = play('protocol redis; nodes 12', 1);
+  const texts = stageOf(engine, { ...STAGES.phone, height: 330 }, { asks: true })().texts.map(({ text }) => text);
+  // `redis-cli --cluster create` splits the slots among six masters at these points.
+  assert.deepEqual(
+    texts.filter((text) => /^(0|\d{4,})$/.test(text)),
+    ['0', '2731', '5461', '8192', '10923', '13653'],
+  );
 });
 
 test('in the workbench, More has the actions that have only a key in free play', async () => {
