@@ -55,6 +55,14 @@ test('a note is nearer to its own node than to any other', () => {
   }
 });
 
+test('on a small stage, a tally is left out rather than put among its node’s arrows', () => {
+  const scenario = 'redis; nodes 16; at 1s kill 2';
+  const lastTally = (size) => picturesOf(scenario, size, {}).at(-1).scene.attached.panels[0];
+  assert.ok(lastTally(STAGES.besideEvents).placed);
+  // One side of This run, in a window of 1093 by 500.
+  assert.equal(lastTally({ width: 346, height: 238, letters: 15 }).placed, null);
+});
+
 test('among twelve nodes, a timer’s label covers no bold arrow', () => {
   const labels = picturesOf('serf; nodes 12; at 1s kill 3').flatMap(({ scene }) =>
     [...textsOf(scene)].filter(([key, box]) => box && key.startsWith('timer')).map(([, box]) => ({ box, scene })),

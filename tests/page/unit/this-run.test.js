@@ -134,6 +134,7 @@ test('the caption names what a setting changes besides itself', async () => {
   // Redis pings a node after half of the node timeout.
   const { caption } = await endingOf(...historyOf('O4'));
   assert.equal(caption, 'Node timeout 15s · ping interval 7.5s versus node timeout 3s · ping interval 1.5s.');
+  assert.equal(document.querySelector('.versus.right').textContent, 'node timeout 3s');
 });
 
 test('more Redis replicas keep the masters, so the same kills end in a failover', async () => {

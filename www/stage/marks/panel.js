@@ -17,6 +17,7 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
  * @property {import('../staging.js').Sides} [side]
+ * @property {boolean} [isNarrated] Whether it belongs to a question in free play, so that no caption depends on it.
  * @property {{ box: Box, em: number, title: string } | null} [placed]
  */
 
@@ -52,8 +53,9 @@ function extentOf(context, { title, rows, dots }) {
  * @param {Context} context
  * @param {Scene} scene
  * @param {Panel} panel
+ * @param {boolean} [isOptional] Whether to leave it out rather than hide something or block its node's arrows.
  */
-export function placePanel(context, scene, panel) {
+export function placePanel(context, scene, panel, isOptional = false) {
   const titles = panel.shortTitle ? [panel.title, panel.shortTitle] : [panel.title];
   const forms = titles.flatMap((title, i) => {
     const extent = extentOf(context, { ...panel, title });
@@ -67,7 +69,8 @@ export function placePanel(context, scene, panel) {
     return { box, em, title, cost: cost + extra };
   };
   panel.placed = scene.space.place(`panel ${panel.key}`, forms.length * spots.count, candidateAt, {
-    isRequired: true,
+    isRequired: !isOptional,
+    sparesLines: isOptional,
   });
 }
 

@@ -24,14 +24,15 @@ function derivedValues({ protocol, setup }) {
 /**
  * Returns what sets each side apart, the most important first.
  * @param {Run[]} runs Left and right.
+ * @param {{ withDerived: boolean }} options
  * @returns {string[][]}
  */
-function differencesOf(runs) {
+function differencesOf(runs, { withDerived }) {
   // A setting that a command has changed on both sides no longer sets them apart.
   const commanded = settingsAt(runs[0].acts, runs[0].shown.now);
   const setups = runs.map((run) => ({
     ...run.setup,
-    knobs: { ...derivedValues(run), ...run.setup.knobs, ...commanded },
+    knobs: { ...(withDerived && derivedValues(run)), ...run.setup.knobs, ...commanded },
   }));
   return runs.map(({ protocol, setup }, side) => {
     const current = differencesFrom({ setup: setups[side], protocol }, setups[1 - side]);
@@ -43,16 +44,16 @@ function differencesOf(runs) {
 }
 
 /**
- * Returns the heading of each side's stage.
+ * Returns the heading of each side's stage. It has little room, so it leaves derived values to the caption.
  * @param {Run[]} runs Left and right.
  */
-export const headingsOf = (runs) => differencesOf(runs).map(abridged);
+export const headingsOf = (runs) => differencesOf(runs, { withDerived: false }).map(abridged);
 
 /**
  * Returns the caption, which names every difference and says nothing about the results.
  * @param {Run[]} runs Left and right.
  */
 export function captionOf(runs) {
-  const [left, right] = differencesOf(runs).map((differences) => differences.join(' · '));
+  const [left, right] = differencesOf(runs, { withDerived: true }).map((differences) => differences.join(' · '));
   return capitalized(words.compare.versus(left, right));
 }
