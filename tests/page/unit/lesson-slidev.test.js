@@ -109,6 +109,34 @@ test('a fragment that leaves takes as many presses as in reveal.js', async () =>
   }
 });
 
+test('a fragment that starts shown reveals nothing that another fragment hides', async () => {
+  for (const slide of [
+    '<div v-click>Answer</div>\n\n<arrow v-click.hide x1="1" />',
+    '<p class="fragment">Answer</p>\n\n<div class="fragment fade-out"></div>',
+    '::: {.fragment .fade-in}\n::: {.fragment .fade-out}\nAnswer\n:::\n:::',
+    '<div v-click>\n<div v-click.hide>\n\nAnswer\n\n</div>\n</div>',
+    '<div v-click><div v-click.hide>Answer</div></div>',
+    '<!-- pause -->\n\n<p class="fragment fade-out">Answer</p>',
+  ]) {
+    const markdown = deck(`\n# Frames\n\n\`\`\`js\nBefore\n\`\`\`\n\n${slide}`, '');
+    const steps = projected(await load(markdown)).filter((step) => step.startsWith('Frames'));
+    assert.deepEqual(
+      steps.map((step) => step.includes('Answer')),
+      [false, true],
+      slide,
+    );
+  }
+});
+
+test('a table stays when one of its cells fades out', async () => {
+  const table = '| a | b |\n| - | - |\n| Kept | 2 <!-- .element: class="fragment fade-out" --> |';
+  const steps = projected(await load(deck(`\n# Frames\n\n${table}\n\n<p class="fragment">After</p>`, '')));
+  assert.match(
+    steps.findLast((step) => step.startsWith('Frames')),
+    /Kept.*After/s,
+  );
+});
+
 test('a label in an r-stack leaves its picture in place, whereas v-switch replaces it', async () => {
   const picture = '<img alt="Ring" src="a.png">';
   const last = async (frames) =>

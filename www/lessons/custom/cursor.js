@@ -11,7 +11,8 @@ import * as syntax from './syntax.js';
  * @typedef {{ type: 'separator' | 'pause' | 'break' | 'hidden', line: number }
  *   | { type: 'title' | 'note' | 'comment' | 'listing' | 'htmlTable', line: number, text: string }
  *   | { type: 'fragment', line: number, target: 'previous' | 'next' | 'list' }
- *   | { type: 'frames', line: number, last: number, isStack: boolean, isLayered?: boolean, startsShown?: boolean }
+ *   | { type: 'frames', line: number, last: number, isStack: boolean, isLayered?: boolean,
+ *       startsShown?: boolean, isComment?: boolean }
  *   | { type: 'gossip', line: number, code: Line[], isHidden?: boolean }} Extra
  */
 

@@ -22,6 +22,12 @@ export function markFragments(sections, blocks) {
     nextListed.push(isListed(all[index]) ? index : nextListed[nextListed.length - 1]);
   }
   nextListed.reverse();
+  /** The items that several fragments name. */
+  const nested = new Set();
+  const mark = (/** @type {(typeof all)[number]} */ item) => {
+    if (item.isFragment) nested.add(item);
+    item.isFragment = true;
+  };
   // The blocks are in the order of their lines, so these indexes only grow.
   let [below, previous, after, slide, markedUpTo] = [0, 0, 0, 0, 0];
   for (const block of blocks) {
@@ -33,15 +39,13 @@ export function markFragments(sections, blocks) {
     while (separators[slide]?.line <= line) slide += 1;
     const isOnSlide = (/** @type {number} */ index) => lines[index] < (separators[slide]?.line ?? Infinity);
     if (target === 'previous') {
-      if (after > 0) all[previous].isFragment = true;
+      if (after > 0) mark(all[previous]);
     } else if (target === 'list' && isOnSlide(nextListed[below])) {
       markedUpTo = Math.max(markedUpTo, nextListed[below]);
-      for (; isOnSlide(markedUpTo) && isListed(all[markedUpTo]); markedUpTo += 1) {
-        all[markedUpTo].isFragment = true;
-      }
-    } else if (isOnSlide(below)) all[below].isFragment = true;
+      for (; isOnSlide(markedUpTo) && isListed(all[markedUpTo]); markedUpTo += 1) mark(all[markedUpTo]);
+    } else if (isOnSlide(below)) mark(all[below]);
   }
-  markFrames(all, blocks);
+  markFrames(all, blocks, nested);
 }
 
 /**

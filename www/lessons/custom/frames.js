@@ -24,7 +24,9 @@ export function framesAt(markup, line) {
   const isStack = STACK.test(markup);
   if (isStack) return { type: 'frames', line, last: line, isStack, isLayered: markup.includes('r-stack') };
   const leaving = FRAGMENT.test(markup) && LEAVING.exec(markup);
-  return leaving ? { type: 'frames', line, last: line, isStack, startsShown: STARTS_SHOWN.test(leaving[0]) } : null;
+  if (!leaving) return null;
+  const hasOneFragment = !FRAGMENT.test(markup.replace(FRAGMENT, ''));
+  return { type: 'frames', line, last: line, isStack, startsShown: hasOneFragment && STARTS_SHOWN.test(leaving[0]) };
 }
 
 /** Follows one slide's lines into and out of its frames. */
@@ -94,8 +96,9 @@ export function magicMoveFrames(code, line) {
  *   spans?: { isFragment?: boolean }[] }[]} items
  *   Headings too, in the order of their lines, with their fragments marked.
  * @param {Block[]} blocks
+ * @param {ReadonlySet<object>} nested The items that wait for a press even if one of their fragments starts shown.
  */
-export function markFrames(items, blocks) {
+export function markFrames(items, blocks, nested) {
   let start = 0;
   for (const block of blocks) {
     if (block.type !== 'frames') continue;
@@ -103,11 +106,13 @@ export function markFrames(items, blocks) {
     let end = start;
     while (items[end]?.line <= block.last) end += 1;
     // A comment below a paragraph gives its class to that paragraph.
-    const isAbove = start === end && block.line === block.last;
+    const isAbove = start === end && block.isComment;
     const within = items.slice(isAbove ? Math.max(0, start - 1) : start, end);
     const [first] = within;
     if (!block.isStack && !first?.isFragment && !first?.spans?.every(({ isFragment }) => isFragment)) continue;
-    if (block.startsShown) first.isFragment = false;
+    // A comment in a table gives its class to one cell.
+    if (block.isComment && first.type === 'table') continue;
+    if (block.startsShown && !nested.has(first)) first.isFragment = false;
     const lastFrame = within.findLastIndex(({ isFragment, spans }) => isFragment || spans?.[0]?.isFragment);
     // Text that follows the last picture lies on top of it, as a label.
     const base = block.isLayered ? within.findLast(({ type }) => type === 'images') : undefined;
