@@ -55,12 +55,13 @@ test('a note is nearer to its own node than to any other', () => {
   }
 });
 
-test('on a small stage, a tally is left out rather than put among its node’s arrows', () => {
+test('beside a second run, a tally is left out rather than put among its node’s arrows', () => {
   const scenario = 'redis; nodes 16; at 1s kill 2';
-  const lastTally = (size) => picturesOf(scenario, size, {}).at(-1).scene.attached.panels[0];
-  assert.ok(lastTally(STAGES.besideEvents).placed);
   // One side of This run, in a window of 1093 by 500.
-  assert.equal(lastTally({ width: 346, height: 238, letters: 15 }).placed, null);
+  const size = { width: 346, height: 238, letters: 15 };
+  const lastTally = (hasDetours) => picturesOf(scenario, size, { hasDetours }).at(-1).scene.attached.panels[0];
+  assert.ok(lastTally(true).placed);
+  assert.equal(lastTally(false).placed, null);
 });
 
 test('among twelve nodes, a timer’s label covers no bold arrow', () => {

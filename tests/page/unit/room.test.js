@@ -101,6 +101,7 @@ for (const [situation, demands, story, flags] of SITUATIONS) {
       countsAside: flags.includes('countsAside'),
       hasLinks: flags.includes('hasLinks'),
       hasStopwatch: !demands.open?.secondRun,
+      hasDetours: !demands.open?.secondRun,
       keepsLayout: flags.includes('keepsLayout'),
     });
     assert.ok(Object.isFrozen(room));
