@@ -153,20 +153,28 @@ impl Reader<'_> {
 fn embedded_nodes(whole: &Matcher) -> Vec<Input> {
     let is_embedded: BTreeSet<_> =
         whole.input.texts.iter().filter(|text| text.is_embedded).flat_map(|text| text.entries.clone()).collect();
-    let mut written = BTreeMap::<usize, Vec<String>>::new();
-    let mut documents = BTreeSet::new();
-    for (index, entry) in whole.used_entries() {
-        written.entry(entry.origin.document).or_default().push(assignment(entry));
-        if entry.name().eq_ignore_ascii_case(CLUSTER_MODE) && is_embedded.contains(&index) {
-            documents.insert(entry.origin.document);
-        }
-    }
-    let view = |own| {
+    let used: BTreeMap<_, _> = whole.used_entries().collect();
+    let is_switch = |index: &usize| {
+        is_embedded.contains(index) && used.get(index).is_some_and(|it| it.name().eq_ignore_ascii_case(CLUSTER_MODE))
+    };
+    let mut nodes = whole.input.whole_documents();
+    nodes.retain(|_, entries| entries.iter().any(is_switch));
+    let of_nodes: BTreeSet<_> = nodes.values().flatten().collect();
+    let written = |entries: &[usize]| entries.iter().filter_map(|index| Some(assignment(used.get(index)?))).collect();
+    let view = |document| {
         let mut input = whole.input.clone();
-        input.entries.retain(|entry| entry.origin.document == own || !documents.contains(&entry.origin.document));
+        let own = &nodes[&document];
+        // A file that several nodes include can stand at another place in each.
+        let positions: BTreeSet<_> = own.iter().map(|index| input.entries[*index].position).collect();
+        for (index, position) in own.iter().zip(positions) {
+            input.entries[*index].position = position;
+            input.entries[*index].origin.document = document;
+        }
+        let is_kept = |(index, entry): &(usize, Entry)| entry.origin.document == document || !of_nodes.contains(index);
+        input.entries = input.entries.into_iter().enumerate().filter(is_kept).map(|(_, entry)| entry).collect();
         input
     };
-    distinct(documents.iter().map(|document| (*document, written[document].clone()))).into_iter().map(view).collect()
+    distinct(nodes.iter().map(|(document, entries)| (*document, written(entries)))).into_iter().map(view).collect()
 }
 
 fn assignment(entry: &Entry) -> String {

@@ -5,7 +5,7 @@ use super::entry::Entry;
 use super::programs::base_name;
 use super::walker::{Input, NamedText};
 use crate::advise::parse::Format;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of `include` directives that are followed. Any further ones count as missing.
 const MAX_INCLUDES: usize = 100;
@@ -25,21 +25,42 @@ pub fn follow(input: &mut Input) {
             included.insert(index, entries);
         }
     }
-    // Go backward, so that a file that is included twice counts where it is included last, and a cycle ends.
-    let mut pending = Vec::from_iter(0..input.entries.len());
-    pending.sort_by_key(|index| !is_included[*index]);
-    let mut is_placed = vec![false; input.entries.len()];
-    let mut position = input.entries.len();
-    while let Some(index) = pending.pop() {
-        if std::mem::replace(&mut is_placed[index], true) {
-            continue;
-        }
-        position -= 1;
+    input.includes = included;
+    let mut all = Vec::from_iter(0..input.entries.len());
+    all.sort_by_key(|index| !is_included[*index]);
+    let order = input.reading_order(all);
+    for (position, index) in order.into_iter().enumerate().rev() {
         input.entries[index].position = position;
-        for inner in included.remove(&index).unwrap_or_default() {
-            input.entries[inner].origin.document = input.entries[index].origin.document;
-            pending.push(inner);
+        for inner in input.includes.get(&index).into_iter().flatten() {
+            input.entries[*inner].origin.document = input.entries[index].origin.document;
         }
+    }
+}
+
+impl Input {
+    /// Returns the entries of each document that no other includes, with those that it includes, in reading order.
+    pub fn whole_documents(&self) -> BTreeMap<usize, Vec<usize>> {
+        let included: BTreeSet<_> = self.includes.values().flatten().collect();
+        let mut documents = BTreeMap::<_, Vec<_>>::new();
+        for (index, entry) in self.entries.iter().enumerate().filter(|(index, _)| !included.contains(index)) {
+            documents.entry(entry.origin.document).or_default().push(index);
+        }
+        documents.into_iter().map(|(document, own)| (document, self.reading_order(own))).collect()
+    }
+
+    /// Returns the `pending` entries, with the included ones in the place of their `include`.
+    fn reading_order(&self, mut pending: Vec<usize>) -> Vec<usize> {
+        // Go backward, so that a file that is included twice counts where it is included last, and a cycle ends.
+        let mut seen = BTreeSet::new();
+        let mut order = Vec::new();
+        while let Some(index) = pending.pop() {
+            if seen.insert(index) {
+                order.push(index);
+                pending.extend(self.includes.get(&index).into_iter().flatten());
+            }
+        }
+        order.reverse();
+        order
     }
 }
 

@@ -28,6 +28,8 @@ const MOUNT_ENDINGS: [&str; 13] = [
     "valuesinline",
     "parameters",
 ];
+/// The keys with which Ansible names a task or searches a file. Their values can look like lines of redis.conf.
+const QUOTING_KEYS: [&str; 6] = ["name", "regexp", "regex", "search_string", "insertafter", "insertbefore"];
 /// Kubernetes bookkeeping, which repeats or describes settings without setting them.
 const SKIPPED_KEYS: [&str; 4] = ["annotations", "managedFields", "openAPIV3Schema", "description"];
 
@@ -46,6 +48,8 @@ pub struct Input {
     pub texts: Vec<NamedText>,
     /// The lines of each redis.conf, and the cluster flags that Redis or Valkey is started with.
     pub directives: Vec<Directive>,
+    /// The entries that each `include` stands for. All are indexes into `entries`.
+    pub includes: BTreeMap<usize, Vec<usize>>,
     /// The path in each `include` whose file is not in the input.
     pub missing_includes: Vec<String>,
     /// The deployment tools that the input is written for.
@@ -376,7 +380,8 @@ impl<'a> Walker<'a> {
         if is_command {
             self.note_scripts(&text.split_whitespace().map(String::from).collect::<Vec<_>>(), scope);
         }
-        if is_value && (is_command || commands::is_embedded(text)) {
+        let is_quoted = text.starts_with("cluster-") && QUOTING_KEYS.contains(&scope.key());
+        if is_value && !is_quoted && (is_command || commands::is_embedded(text)) {
             self.embedded(text, scope)?;
         }
         if self.input.entries.len() == before { self.push(text, scope) } else { Ok(()) }

@@ -208,6 +208,33 @@ fn nodes_must_agree_however_they_are_launched() {
     }
 }
 
+/// Redis reads an included file in the place of its `include`, and the last line with a name wins.
+#[test]
+fn each_node_reads_a_file_that_several_include() {
+    let timeout = |common: &str, a: &str, b: &str| {
+        let text = format!("data:\n  common.conf: \"{common}\"\n  a.conf: \"{a}\"\n  b.conf: \"{b}\"")
+            .replace("ON", "cluster-enabled yes\\n")
+            .replace("INCLUDE", "include /conf/common.conf\\n")
+            .replace("KEY", "cluster-node-timeout");
+        let config = read(&text, None).map_err(|refusal| refusal.problem.message)?;
+        Ok::<_, String>(config.reading.knobs["node-timeout"].clone())
+    };
+    assert_eq!(timeout("port 1\\nKEY 5000", "INCLUDE ON", "INCLUDE ON").unwrap(), "5s");
+    assert_eq!(timeout("ON KEY 5000", "KEY 2000\\nINCLUDE", "INCLUDE port 2").unwrap(), "5s");
+    assert_eq!(timeout("ON KEY 5000", "INCLUDE KEY 2000", "INCLUDE KEY 2000").unwrap(), "2s");
+    for (a, b) in [("INCLUDE KEY 2000", "INCLUDE port 2"), ("INCLUDE port 2", "INCLUDE KEY 2000")] {
+        assert!(timeout("ON KEY 5000", a, b).unwrap_err().contains("for one node and"), "{a} {b}");
+    }
+}
+
+#[test]
+fn a_task_s_name_or_search_pattern_is_no_directive() {
+    for (key, value) in [("name", "cluster-enabled setting"), ("regexp", "cluster-node-timeout .*")] {
+        let text = format!("- {{line: cluster-node-timeout 5000, {key}: {value}}}\n- line: cluster-enabled yes");
+        assert_eq!(read(&text, Some("redis")).expect(&text).reading.knobs["node-timeout"], "5s");
+    }
+}
+
 #[test]
 fn a_node_that_leaves_a_setting_out_has_its_default() {
     let redis = |flag| format!("redis-server --cluster-enabled yes {flag}\nredis-server --cluster-enabled yes");
