@@ -30,8 +30,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug)]
 pub struct PushSum {
     interval: Duration,
-    /// The largest relative change at which an estimate still counts as unchanged. Below 1, it is absolute.
+    /// The largest relative change at which an estimate still counts as unchanged.
     slack: f64,
+    /// `1 / nodes`, the smallest average of integers other than 0. A smaller estimate has the same tolerance.
+    floor: f64,
 }
 
 /// The state of one node.
@@ -103,7 +105,7 @@ impl Protocol for PushSum {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         let slack = (0..settings.int("digits")).fold(1.0, |slack, _| slack / 10.0);
-        Ok(Self { interval: settings.time("interval"), slack })
+        Ok(Self { interval: settings.time("interval"), slack, floor: 1.0 / f64::from(settings.initial_nodes()) })
     }
 
     fn node(&self, me: NodeId) -> Node {
@@ -139,7 +141,7 @@ impl Protocol for PushSum {
         node.weight += half.weight;
         ctx.mark("estimate").change(before, node.estimate());
         // Without a floor, the tolerance would vanish with an average of 0.
-        let is_still = (node.estimate() - before).abs() <= self.slack * before.abs().max(1.0);
+        let is_still = (node.estimate() - before).abs() <= self.slack * before.abs().max(self.floor);
         node.still = if is_still && half.heard <= node.heard { node.still + 1 } else { 0 };
         node.heard = node.heard.max(half.heard);
         if node.still >= STILL && node.found < node.heard {

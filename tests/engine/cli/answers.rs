@@ -192,3 +192,16 @@ fn push_sum_converges_as_fast_around_zero_as_elsewhere() {
     let (at_zero, at_one) = (rounds(-9).unwrap(), rounds(-5).unwrap());
     assert!(at_zero < 1.5 * at_one, "{at_zero} against {at_one}");
 }
+
+/// Counting nodes gives one of them the reading 1, and all others 0 (Kempe, Dobra and Gehrke 2003). Push-sum is linear,
+/// so a larger reading only scales the estimates.
+#[test]
+fn push_sum_counts_nodes_to_as_many_digits_as_it_averages() {
+    let lab = Lab::new("average-small");
+    let rounds = |value: u32| {
+        let run = format!("run push-sum -n 200 --at '0s read 1-200 0' --at '200s read 1 {value}'");
+        lab.json(&run)["rounds_to_all"].as_f64().unwrap()
+    };
+    let (small, large) = (rounds(1), rounds(1_000_000));
+    assert!(small > 0.9 * large, "{small} against {large}");
+}
