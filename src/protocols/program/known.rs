@@ -14,6 +14,7 @@ use std::collections::VecDeque;
 const TICKS: usize = 3;
 /// How long a writer has to store its own write, and how much work the whole cluster may do meanwhile.
 const TRIAL_SECONDS: u32 = 120;
+const MAX_TRIAL_NODES: i64 = 100;
 const MAX_TRIAL_MESSAGES: usize = 5_000;
 const MAX_TRIAL_STEPS: u64 = 1_000_000;
 
@@ -24,9 +25,12 @@ pub(crate) fn check(setup: &Setup) -> Result<(), Problem> {
         return Ok(());
     }
     let Ok(code) = super::read(&setup.program) else { return Ok(()) };
+    // A program may need more peers than the small cluster has, as for a quorum.
+    let own_size = setup.nodes.trim().parse().unwrap_or(NODES).min(MAX_TRIAL_NODES);
+    let stores_at_own_size = || own_size > NODES && stores_own_write(&code, own_size) == Some(true);
     let message = if let Some(node) = unreadable_node(&code) {
         format!("Node {node} needs a global dict named known that maps keys to numbers.")
-    } else if stores_own_write(&code) == Some(false) {
+    } else if stores_own_write(&code, NODES) == Some(false) && !stores_at_own_size() {
         "on_write() never stores its value in known, where the simulator looks for it. Add known[key] = value.".into()
     } else {
         return Ok(());
@@ -70,18 +74,18 @@ fn is_readable(code: &Code, memory: &mut Memory, host: &mut Sandbox) -> Option<b
     Some(has_update || code.dict_len(memory, "known") == Some(readable_entries))
 }
 
-/// Writes on every node of a small cluster, and returns whether any writer ever has its own write in `known`. That may
+/// Writes on every node of a cluster, and returns whether any writer ever has its own write in `known`. That may
 /// happen on a later tick, or once a peer has answered.
 ///
 /// Returns `None` if the trial cannot tell: the program has no `on_write`, crashes, sends to a node outside the
 /// cluster, or needs too much work.
-fn stores_own_write(code: &Code) -> Option<bool> {
+fn stores_own_write(code: &Code, size: i64) -> Option<bool> {
     let mut cluster = Cluster { code, nodes: Vec::new(), messages: 0, steps: 0 };
-    for me in 1..=NODES {
-        let mut host = Sandbox::new(me);
+    for me in 1..=size {
+        let mut host = Sandbox::among(me, size);
         cluster.nodes.push((code.begin(&mut host).ok()?, host));
     }
-    let own_writes = (1..=NODES).map(|me| (me, own_key(me)));
+    let own_writes = (1..=size).map(|me| (me, own_key(me)));
     for (writer, key) in own_writes.chain([(1, key(NodeId::NOBODY))]) {
         if cluster.run(writer, "on_write", vec![Data::Text(key.into()), Data::Int(1)])? {
             return Some(true);
@@ -90,7 +94,7 @@ fn stores_own_write(code: &Code) -> Option<bool> {
     let seconds = if code.defines("on_tick").is_some() { TRIAL_SECONDS } else { 0 };
     for second in 1..=seconds {
         cluster.nodes.iter_mut().for_each(|(_, host)| host.now = f64::from(second));
-        for me in 1..=NODES {
+        for me in 1..=size {
             if cluster.run(me, "on_tick", Vec::new())? {
                 return Some(true);
             }

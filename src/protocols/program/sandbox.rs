@@ -3,12 +3,13 @@
 use crate::dice::{Dice, Purpose};
 use small_python::{Data, Host};
 
-/// The size of the cluster in which a program is tried.
+/// The size of the cluster in which a program is tried first.
 pub(super) const NODES: i64 = 4;
 
 /// One node of a full mesh, which keeps the messages that the program sends.
 pub(crate) struct Sandbox {
     pub(super) me: i64,
+    nodes: i64,
     /// The node's clock, in seconds.
     pub(super) now: f64,
     /// Each message with its receiver, in the order sent.
@@ -18,7 +19,12 @@ pub(crate) struct Sandbox {
 
 impl Sandbox {
     pub fn new(me: i64) -> Self {
-        Self { me, now: 0.0, sent: Vec::new(), dice: Dice::new(0, Purpose::Order, me as u64) }
+        Self::among(me, NODES)
+    }
+
+    /// Returns one of at least two nodes.
+    pub(super) fn among(me: i64, nodes: i64) -> Self {
+        Self { me, nodes, now: 0.0, sent: Vec::new(), dice: Dice::new(0, Purpose::Order, me as u64) }
     }
 }
 
@@ -33,8 +39,8 @@ impl Host for Sandbox {
     }
 
     fn peers(&mut self, count: usize) -> Vec<i64> {
-        let mut peers: Vec<_> = (1..=NODES).filter(|peer| *peer != self.me).collect();
-        peers.rotate_left(self.dice.below(NODES as u32 - 1) as usize);
+        let mut peers: Vec<_> = (1..=self.nodes).filter(|peer| *peer != self.me).collect();
+        peers.rotate_left(self.dice.below(self.nodes as u32 - 1) as usize);
         peers.truncate(count);
         peers
     }

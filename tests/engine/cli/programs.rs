@@ -152,6 +152,13 @@ fn a_program_whose_writer_never_stores_in_known_is_not_measured() {
         elsewhere.replace("    if store:", "    if time.time() > 20:\n        known.update(store)\n    if store:");
     lab.write("late.py", format!("import time\n{late}"));
     assert_eq!(lab.json("run late.py --until 30s")["informed"], 1.0);
+    let quorum = "known, acks = {}, []\n\
+        def on_write(key, value):\n    for peer in random_peers(4): send(peer, (key, value))\n\
+        def on_message(sender, message):\n    if len(message) == 2: return send(sender, (*message, 'ack'))\n    \
+        acks.append(message)\n    if acks.count(message) >= 4: known[message[0]] = message[1]\n";
+    lab.write("quorum.py", quorum);
+    lab.exits(0, "run quorum.py -n 5 --until 5s");
+    lab.refuses("run quorum.py -n 4 --until 5s", "on_write() never stores its value in known");
     lab.write("no-writes.py", stub.replace("def on_write(key, value): pass\n", ""));
     lab.exits(0, "run no-writes.py --until 5s");
 }
