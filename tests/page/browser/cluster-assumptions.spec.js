@@ -42,3 +42,13 @@ test.describe('in German', () => {
     await expectTranslated(page.getByRole('list', { name: german.warnings }), 'input for Helm');
   });
 });
+
+test('Watch plays at the usual speed if most crashes are never detected by all', async ({ page }) => {
+  await page.goto('#cluster=redis&nodes=6&set=cluster-node-timeout%3D2');
+  await press(page, say.places.continents);
+  await expect(page.getByRole('dialog')).toContainText(/All 6 members detect only \d+ of \d+ crashes/);
+  await press(page, say.watch);
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await press(page, 'Workbench');
+  await expect(page.getByLabel('Speed', { exact: true })).toHaveValue('1');
+});

@@ -208,7 +208,8 @@ export class Panel {
     if (!step) return;
     const { run, session } = this.#app;
     if (!(await this.#app.open(step.run, { paused: true }))) return;
-    session.borrowSpeed((step.told.answer.detect_all?.p50 ?? KNOWN_S) / KNOWN_S);
+    const median = step.told.answer.detect_all?.p50 ?? Infinity;
+    session.borrowSpeed(Number.isFinite(median) ? median / KNOWN_S : 1);
     await run.seek(run.acts.find(({ verb }) => verb === 'kill')?.at ?? 0);
     this.#app.refresh();
     this.#dialog.close();
