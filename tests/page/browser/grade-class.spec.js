@@ -62,6 +62,10 @@ test('Share’s link holds the editor’s program and its challenge, whether or 
   await expect(page.locator('.trials .summary')).toHaveText(text.total(2, 5));
   const tested = await sharedLink();
   expect(tested).toContain('#write=');
+  await press(page, text.replay);
+  await expect.poll(sharedLink).toContain('#run=');
+  await press(page, text.run);
+  await expect.poll(sharedLink).toContain('#write=');
   await page.keyboard.press('i');
   const played = await sharedLink();
   expect(played).toContain('#run=');
