@@ -12,11 +12,11 @@ use std::collections::VecDeque;
 
 /// How many times `on_tick` is called after the write or the message, in case the program only queued it.
 const TICKS: usize = 3;
-/// How long a writer has to store its own write, and how much work the whole cluster may do meanwhile.
+/// How long a writer has to store its own write, and how large and busy the cluster may be meanwhile.
 const TRIAL_SECONDS: u32 = 120;
 const MAX_TRIAL_NODES: i64 = 100;
-const MAX_TRIAL_MESSAGES: usize = 5_000;
-const MAX_TRIAL_STEPS: u64 = 1_000_000;
+const MAX_MESSAGES_PER_NODE: usize = 1_250;
+const MAX_STEPS_PER_NODE: u64 = 250_000;
 
 /// Returns an error if `setup` runs a program whose `known` cannot be read, or never holds what a client wrote. A
 /// program that does not compile or that crashes is accepted, because it gets its own error.
@@ -131,7 +131,8 @@ impl Cluster<'_> {
                 return Some(true);
             }
             self.messages += host.sent.len();
-            if self.messages > MAX_TRIAL_MESSAGES || self.steps > MAX_TRIAL_STEPS {
+            let size = self.nodes.len();
+            if self.messages > size * MAX_MESSAGES_PER_NODE || self.steps > size as u64 * MAX_STEPS_PER_NODE {
                 return None;
             }
             queue.extend(host.sent.drain(..).map(|(to, message)| (to, "on_message", vec![Data::Int(me), message])));
