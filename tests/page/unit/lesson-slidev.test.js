@@ -131,10 +131,8 @@ test('a fragment that starts shown reveals nothing that another fragment hides',
 test('a table stays when one of its cells fades out', async () => {
   const table = '| a | b |\n| - | - |\n| Kept | 2 <!-- .element: class="fragment fade-out" --> |';
   const steps = projected(await load(deck(`\n# Frames\n\n${table}\n\n<p class="fragment">After</p>`, '')));
-  assert.match(
-    steps.findLast((step) => step.startsWith('Frames')),
-    /Kept.*After/s,
-  );
+  const seen = steps.filter((step) => step.startsWith('Frames')).map((step) => step.match(/Kept|After/g)?.join(' '));
+  assert.deepEqual(seen, ['Kept', 'Kept After']);
 });
 
 test('a label in an r-stack leaves its picture in place, whereas v-switch replaces it', async () => {

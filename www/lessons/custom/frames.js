@@ -110,9 +110,9 @@ export function markFrames(items, blocks, nested) {
     const within = items.slice(isAbove ? Math.max(0, start - 1) : start, end);
     const [first] = within;
     if (!block.isStack && !first?.isFragment && !first?.spans?.every(({ isFragment }) => isFragment)) continue;
-    // A comment in a table gives its class to one cell.
-    if (block.isComment && first.type === 'table') continue;
     if (block.startsShown && !nested.has(first)) first.isFragment = false;
+    // A table stays, because the comment may be meant for one cell.
+    if (block.isComment && first.type === 'table') continue;
     const lastFrame = within.findLastIndex(({ isFragment, spans }) => isFragment || spans?.[0]?.isFragment);
     // Text that follows the last picture lies on top of it, as a label.
     const base = block.isLayered ? within.findLast(({ type }) => type === 'images') : undefined;
