@@ -119,6 +119,7 @@ impl Cluster<'_> {
     /// Calls a handler, and delivers all messages that follow from it. Returns `Some(true)` as soon as a node has its
     /// own write, and `None` if the trial cannot go on.
     fn run(&mut self, node: i64, handler: &str, arguments: Vec<Data>) -> Option<bool> {
+        let size = self.nodes.len();
         let mut queue = VecDeque::from([(node, handler, arguments)]);
         while let Some((me, handler, arguments)) = queue.pop_front() {
             let (memory, host) = self.nodes.iter_mut().find(|(_, host)| host.me == me)?;
@@ -131,7 +132,6 @@ impl Cluster<'_> {
                 return Some(true);
             }
             self.messages += host.sent.len();
-            let size = self.nodes.len();
             if self.messages > size * MAX_MESSAGES_PER_NODE || self.steps > size as u64 * MAX_STEPS_PER_NODE {
                 return None;
             }
