@@ -78,7 +78,9 @@ function checkPeriod(sides, kind, period) {
     } else if (!['…', '–'].includes(text)) {
       const event = /^after (.+?)(?: \(#\d+\))?$/.exec(since)?.[1];
       const isNamed = ({ acts }) => acts.some((act) => act.at === origin && ORIGINS[event].test(act.text));
-      assert.ok((event === 'the start' && origin === 0) || sides.every(isNamed), `no command is “${since}”`);
+      // A side without the count, such as Consul beside SWIM's updates, has no time to name.
+      const counted = sides.filter((_, k) => values[k] !== '–');
+      assert.ok((event === 'the start' && origin === 0) || counted.every(isNamed), `no command is “${since}”`);
       if (text.includes('round')) assert.equal(sides[0].frame.interval, sides[1].frame.interval);
       checkTime(side, kind, period, text);
     }
@@ -144,7 +146,7 @@ function checkEnding(sides, rows) {
       assert.notEqual(latest?.values[i], '…', `${kind} has no label at the end`);
     }
     const [latest] = side.questionsAt(side.now);
-    const hasWaited = side.now >= side.acts.at(-1).at + MAX_WAIT_US;
+    const hasWaited = side.now >= (side.acts.at(-1)?.at ?? 0) + MAX_WAIT_US;
     // A false alarm may come at any time, or never.
     if (latest?.state !== 'open' || latest.waiting === 'false-alarm' || hasWaited) continue;
     assert.equal(side.questionsAt(side.now + 30e6)[0]?.yes, latest.yes, 'Show the results stopped early');
@@ -159,7 +161,10 @@ export function checkScreen(runs, { caption, stages, rows, totals }, { isEnding 
   const sides = runs.map((run) => new Replay(run));
   try {
     assert.equal(sides[0].now, sides[1].now);
-    assert.match(caption, /^[^.]+(\.\d[^.]*)* versus [^.]+(\.\d[^.]*)*\.$/);
+    // The answer to a client's read has the caption for a while, and names its side.
+    if (caption.startsWith('Left: The read'))
+      assert.equal(sides[0].acts.findLast(({ at }) => at <= sides[0].now).verb, 'get');
+    else assert.match(caption, /^[^.]+(\.\d[^.]*)* versus [^.]+(\.\d[^.]*)*\.$/);
     assert.ok(rows.length <= 2);
     for (const [i, side] of sides.entries()) checkStage(side, stages[i]);
     for (const { kind, periods } of rows) for (const period of periods) checkPeriod(sides, kind, period);

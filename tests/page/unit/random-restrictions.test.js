@@ -48,6 +48,16 @@ for (const [owner, method, calls] of [
   };
 }
 
+/** The number of presses that have not ended. One that waits for an animation holds up all later ones. */
+let unfinished = 0;
+const pressGate = app.gate.press.bind(app.gate);
+app.gate.press = (...action) => {
+  unfinished += 1;
+  return pressGate(...action).finally(() => {
+    unfinished -= 1;
+  });
+};
+
 function boxOf(verb, boxes) {
   const common = Object.keys(VERBS).find((box) => VERBS[box].includes(verb));
   if (common) return common;
@@ -121,6 +131,7 @@ class Visitor {
     const before = this.fixed.map(settingOf);
     said.length = 0;
     await act();
+    while (unfinished > 0) await frame();
     const context = `${what}, with ${this.query}`;
     for (const command of given) {
       const [verb, setting] = command.split(' ');
