@@ -27,10 +27,10 @@ pub(crate) fn check(setup: &Setup) -> Result<(), Problem> {
     let Ok(code) = super::read(&setup.program) else { return Ok(()) };
     // A program may need more peers than the small cluster has, as for a quorum.
     let own_size = setup.nodes.trim().parse().unwrap_or(NODES).min(MAX_TRIAL_NODES);
-    let stores_at_own_size = || own_size > NODES && stores_own_write(&code, own_size) == Some(true);
+    let never_stores = |size| stores_own_write(&code, size) == Some(false);
     let message = if let Some(node) = unreadable_node(&code) {
         format!("Node {node} needs a global dict named known that maps keys to numbers.")
-    } else if stores_own_write(&code, NODES) == Some(false) && !stores_at_own_size() {
+    } else if never_stores(NODES) && (own_size <= NODES || never_stores(own_size)) {
         "on_write() never stores its value in known, where the simulator looks for it. Add known[key] = value.".into()
     } else {
         return Ok(());

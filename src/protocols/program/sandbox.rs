@@ -22,7 +22,7 @@ impl Sandbox {
         Self::among(me, NODES)
     }
 
-    /// Returns one of at least two nodes.
+    /// Returns the host of node `me` in a cluster of `nodes` nodes, which must be at least 2.
     pub(super) fn among(me: i64, nodes: i64) -> Self {
         Self { me, nodes, now: 0.0, sent: Vec::new(), dice: Dice::new(0, Purpose::Order, me as u64) }
     }
