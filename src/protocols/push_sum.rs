@@ -32,7 +32,7 @@ pub struct PushSum {
     interval: Duration,
     /// The largest relative change at which an estimate still counts as unchanged.
     slack: f64,
-    /// `1 / nodes`, the smallest average of integers other than 0. A smaller estimate has the same tolerance.
+    /// The least magnitude that `slack` is multiplied by: `1 / nodes`, the smallest nonzero average of integers.
     floor: f64,
 }
 

@@ -13,21 +13,19 @@ const MAX_INCLUDES: usize = 100;
 /// Gives the entries of each included file the precedence of their `include`, and lists the files that are missing.
 pub fn follow(input: &mut Input) {
     let mut included = BTreeMap::new();
-    let mut is_included = vec![false; input.entries.len()];
     let includes = input.entries.iter().enumerate().filter(|(_, entry)| is_include(entry));
     for (count, (index, entry)) in includes.enumerate() {
         let texts = if count < MAX_INCLUDES { targets(input, entry) } else { Vec::new() };
         if texts.is_empty() {
             input.missing_includes.push(entry.value.clone());
         } else {
-            let entries = Vec::from_iter(texts.into_iter().flat_map(|text| text.entries.clone()));
-            entries.iter().for_each(|index| is_included[*index] = true);
-            included.insert(index, entries);
+            included.insert(index, Vec::from_iter(texts.into_iter().flat_map(|text| text.entries.clone())));
         }
     }
     input.includes = included;
+    let included = input.included_entries();
     let mut all = Vec::from_iter(0..input.entries.len());
-    all.sort_by_key(|index| !is_included[*index]);
+    all.sort_by_key(|index| !included.contains(index));
     let order = input.reading_order(all);
     for (position, index) in order.into_iter().enumerate().rev() {
         input.entries[index].position = position;
@@ -40,7 +38,7 @@ pub fn follow(input: &mut Input) {
 impl Input {
     /// Returns the entries of each document that no other includes, with those that it includes, in reading order.
     pub fn whole_documents(&self) -> BTreeMap<usize, Vec<usize>> {
-        let included: BTreeSet<_> = self.includes.values().flatten().collect();
+        let included = self.included_entries();
         let mut documents = BTreeMap::<_, Vec<_>>::new();
         for (index, entry) in self.entries.iter().enumerate().filter(|(index, _)| !included.contains(index)) {
             documents.entry(entry.origin.document).or_default().push(index);
@@ -48,7 +46,12 @@ impl Input {
         documents.into_iter().map(|(document, own)| (document, self.reading_order(own))).collect()
     }
 
-    /// Returns the `pending` entries, with the included ones in the place of their `include`.
+    fn included_entries(&self) -> BTreeSet<usize> {
+        self.includes.values().flatten().copied().collect()
+    }
+
+    /// Returns the `pending` entries in the order in which Redis reads them: each `include` is followed by the entries
+    /// of the files that it names.
     fn reading_order(&self, mut pending: Vec<usize>) -> Vec<usize> {
         // Go backward, so that a file that is included twice counts where it is included last, and a cycle ends.
         let mut seen = BTreeSet::new();
