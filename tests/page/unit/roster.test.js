@@ -104,6 +104,7 @@ test('a name is neither doubled nor cut', () => {
     // The other part of the name is under a heading that the page does not know.
     ['Nombre,Apellido paterno,Apellido materno', 'Ana,Ruiz,Gil', 'Ana, Ruiz, Gil'],
     ['Known as,Surname', 'Ana,Ruiz', 'Ana, Ruiz'],
+    ['Last name,Email', 'Ruiz,ruiz@example.edu', 'Ruiz'],
   ]) {
     assert.deepEqual(namesOf(`${header},Link\n${row},LINK`), [name], `${header}: ${row}`);
   }

@@ -234,8 +234,10 @@ function readColumns(row, { separator, headings }, hashes) {
   const own = hashes.filter((_, i) => isLinkColumn[columnOfLink[i]]);
   const texts = headings.map((_, i) => (columns[i]?.includes(LINK) ? '' : tidy(columns[i] ?? '')));
   const id = [...new Set(texts.filter((text, i) => text && ID_HEADING.test(headings[i])))].join(' ');
-  const name =
-    nameUnder(headings, texts) || tidy([...new Set(columns)].join(', ').replaceAll(LINK, '').replace(DATE, ''));
+  // An email address or ID stands in for a name only in a row that has no part of one.
+  const hasPart = texts.some((text, i) => text && [GIVEN_HEADING, FAMILY_HEADING].some((one) => one.test(headings[i])));
+  const others = new Set(columns.filter((_, i) => !(hasPart && ID_HEADING.test(headings[i]))));
+  const name = nameUnder(headings, texts) || tidy([...others].join(', ').replaceAll(LINK, '').replace(DATE, ''));
   return { line: row.line, name, id, hashes: withoutRepeats(own, linkText) };
 }
 
