@@ -59,9 +59,9 @@ test('beside a second run, a tally is left out rather than put among its node’
   const scenario = 'redis; nodes 16; at 1s kill 2';
   // One side of This run, in a window of 1093 by 500.
   const size = { width: 346, height: 238, letters: 15 };
-  const lastTally = (hasDetours) => picturesOf(scenario, size, { hasDetours }).at(-1).scene.attached.panels[0];
-  assert.ok(lastTally(true).placed);
-  assert.equal(lastTally(false).placed, null);
+  const lastTally = (hasSecondRun) => picturesOf(scenario, size, { hasSecondRun }).at(-1).scene.attached.panels[0];
+  assert.ok(lastTally(false).placed);
+  assert.equal(lastTally(true).placed, null);
 });
 
 test('among twelve nodes, a timer’s label covers no bold arrow', () => {

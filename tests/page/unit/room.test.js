@@ -100,8 +100,7 @@ for (const [situation, demands, story, flags] of SITUATIONS) {
       story,
       countsAside: flags.includes('countsAside'),
       hasLinks: flags.includes('hasLinks'),
-      hasStopwatch: !demands.open?.secondRun,
-      hasDetours: !demands.open?.secondRun,
+      hasSecondRun: Boolean(demands.open?.secondRun),
       keepsLayout: flags.includes('keepsLayout'),
     });
     assert.ok(Object.isFrozen(room));

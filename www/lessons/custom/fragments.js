@@ -22,7 +22,7 @@ export function markFragments(sections, blocks) {
     nextListed.push(isListed(all[index]) ? index : nextListed[nextListed.length - 1]);
   }
   nextListed.reverse();
-  /** The items that several fragments name. */
+  /** The items that lie within more than one fragment, such as a fragment inside another. */
   const nested = new Set();
   const mark = (/** @type {(typeof all)[number]} */ item) => {
     if (item.isFragment) nested.add(item);

@@ -9,7 +9,7 @@ import { FENCE, FRAGMENT } from './syntax.js';
 const STACK = /(class=["']?([^"'>]*\s)?|^\s*:{3,}.*)r-stack\b|<v-switch\b/;
 /** A fragment that a later press hides: reveal.js, Quarto and Slidev. */
 const LEAVING = /(class=[^>]*["'\s]|\{[^{}]*\.)(fade-out|fade-in-then-out|current-visible)\b|v-click([.-]| )hide\b/;
-/** The end of a match of `LEAVING`, if the fragment is visible before any press. */
+/** Tests a match of `LEAVING` for the kinds of fragment that are visible before the first press. */
 const STARTS_SHOWN = /(fade-out|hide)$/;
 const OPENER = /^\s*:{3,}\s*[^\s:]|<(div|v-switch|v-click)\b/gi;
 const CLOSER = /^\s*:{3,}\s*$|<\/(div|v-switch|v-click)>/gi;

@@ -17,7 +17,7 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
  * @property {import('../staging.js').Sides} [side]
- * @property {boolean} [isNarrated] Whether it belongs to a question in free play, so that no caption depends on it.
+ * @property {boolean} [isNarrated] True for the tally of a question in free play, which no lesson's caption mentions.
  * @property {{ box: Box, em: number, title: string } | null} [placed]
  */
 
@@ -53,7 +53,7 @@ function extentOf(context, { title, rows, dots }) {
  * @param {Context} context
  * @param {Scene} scene
  * @param {Panel} panel
- * @param {boolean} [isOptional] Whether to leave it out rather than hide something or block its node's arrows.
+ * @param {boolean} [isOptional] If set, the panel is left out where every place would hide a mark or cross an arrow.
  */
 export function placePanel(context, scene, panel, isOptional = false) {
   const titles = panel.shortTitle ? [panel.title, panel.shortTitle] : [panel.title];

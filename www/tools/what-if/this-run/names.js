@@ -44,7 +44,7 @@ function differencesOf(runs, { withDerived }) {
 }
 
 /**
- * Returns the heading of each side's stage. It has little room, so it leaves derived values to the caption.
+ * Returns the heading of each side's stage. Headings must be short, so only the caption names derived values.
  * @param {Run[]} runs Left and right.
  */
 export const headingsOf = (runs) => differencesOf(runs, { withDerived: false }).map(abridged);
