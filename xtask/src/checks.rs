@@ -60,11 +60,10 @@ const GROUPS: [(&str, &[&str]); 2] =
 /// Runs the steps that `names` select, and returns whether they passed. A failure doesn't stop the rest: one run shows
 /// everything that is wrong.
 pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
-    let rest = || remaining_steps(engine::is_committed(&shell.root));
     let phases = match names {
         [] => vec![select(SHORT)?],
-        ["rest"] => vec![rest()],
-        ["all"] => vec![select(SHORT)?, rest()],
+        ["rest"] => vec![remaining_steps()],
+        ["all"] => vec![select(SHORT)?, remaining_steps()],
         ["quick"] => {
             let (changes, is_engine_current) = (Changes::find(shell), page::is_engine_current(shell));
             let quick = |step| Some((step, quick_check(step, &changes, is_engine_current)?));
@@ -118,10 +117,10 @@ Run those with `cargo xtask test rest`, or everything with `cargo xtask test all
     );
 }
 
-/// Returns the steps of `test rest`. If the short run used the committed engine, the fast Node files run again on the
-/// new build. The journeys always do, as part of `browser`.
-fn remaining_steps(is_engine_committed: bool) -> Vec<(&'static Step, Check)> {
-    let check = |step: &Step| if step.name == "units" && !is_engine_committed { units::slow } else { step.check };
+/// Returns the steps of `test rest`. The fast Node files are not among them, because the short run has tested an engine
+/// from the same sources. The journeys run again, as part of `browser`.
+fn remaining_steps() -> Vec<(&'static Step, Check)> {
+    let check = |step: &Step| if step.name == "units" { units::slow } else { step.check };
     let steps = STEPS.iter().filter(|step| !SHORT.contains(&step.name));
     steps.map(|step| (step, check(step))).collect()
 }
@@ -295,13 +294,11 @@ mod tests {
 
     #[test]
     fn ci_runs_every_step_and_tests_the_page_on_a_new_engine() {
-        for is_engine_committed in [false, true] {
-            let rest = Vec::from_iter(remaining_steps(is_engine_committed).iter().map(|(step, _)| step.name));
-            assert!(STEPS.iter().all(|step| SHORT.contains(&step.name) || rest.contains(&step.name)));
-            let after_build = Vec::from_iter(rest.into_iter().skip_while(|name| *name != "build"));
-            assert!(after_build.contains(&"browser"));
-            assert!(after_build.contains(&"units"));
-        }
+        let rest = Vec::from_iter(remaining_steps().iter().map(|(step, _)| step.name));
+        assert!(STEPS.iter().all(|step| SHORT.contains(&step.name) || rest.contains(&step.name)));
+        let after_build = Vec::from_iter(rest.into_iter().skip_while(|name| *name != "build"));
+        assert!(after_build.contains(&"browser"));
+        assert!(after_build.contains(&"units"));
     }
 
     #[test]
