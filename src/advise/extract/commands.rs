@@ -95,14 +95,10 @@ pub fn is_variable(name: &str) -> bool {
         && name.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
 }
 
-/// Whether a value looks like a line of redis.conf that configures the cluster.
-pub fn is_cluster_directive(value: &str) -> bool {
-    value.get(..8).is_some_and(|start| start.eq_ignore_ascii_case("cluster-")) && value.contains(' ')
-}
-
 /// Whether a value is a file, a command line or a redis.conf line.
 pub fn is_embedded(value: &str) -> bool {
-    let is_directive = is_cluster_directive(value);
+    let is_directive =
+        value.get(..8).is_some_and(|start| start.eq_ignore_ascii_case("cluster-")) && value.contains(' ');
     let is_file = value.contains('\n') || value.contains('{') && value.contains([':', '=']);
     (is_file || is_directive || value.split_whitespace().any(is_flag)) && !value.starts_with("-----BEGIN")
 }

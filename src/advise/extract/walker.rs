@@ -380,7 +380,7 @@ impl<'a> Walker<'a> {
         if is_command {
             self.note_scripts(&text.split_whitespace().map(String::from).collect::<Vec<_>>(), scope);
         }
-        let is_quoted = commands::is_cluster_directive(text) && QUOTING_KEYS.contains(&scope.key());
+        let is_quoted = text.starts_with("cluster-") && QUOTING_KEYS.contains(&scope.key());
         if is_value && !is_quoted && (is_command || commands::is_embedded(text)) {
             self.embedded(text, scope)?;
         }
