@@ -19,7 +19,8 @@ const MAX_MESSAGES_PER_NODE: usize = 1_250;
 const MAX_STEPS_PER_NODE: u64 = 250_000;
 
 /// Returns an error if `setup` runs a program whose `known` cannot be read, or never holds what a client wrote. A
-/// program that does not compile or that crashes is accepted, because it gets its own error.
+/// program that does not compile or that crashes is accepted, because it gets its own error. So is a program that
+/// needs more work than a trial allows.
 pub(crate) fn check(setup: &Setup) -> Result<(), Problem> {
     if setup.protocol != "program" {
         return Ok(());

@@ -158,7 +158,7 @@ fn a_program_whose_writer_never_stores_in_known_is_not_measured() {
         acks.append(message)\n    if acks.count(message) >= 4: known[message[0]] = message[1]\n";
     lab.write("quorum.py", quorum);
     lab.exits(0, "run quorum.py -n 5 --until 5s");
-    // Five nodes use up the trial's messages before the quorum is counted, so the trial cannot tell.
+    // This program stores only after 110 s, and only with four peers. By then, five nodes have used up the trial.
     let busy = "import time\nknown, written = {}, {}\ndef on_write(key, value): written[key] = value\n\
         def on_message(sender, message): pass\ndef on_tick():\n    for peer in random_peers(4) * 3: send(peer, 0)\n    \
         if time.time() > 110 and len(random_peers(4)) == 4: known.update(written)\n";

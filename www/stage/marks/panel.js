@@ -17,7 +17,7 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
  * @property {import('../staging.js').Sides} [side]
- * @property {boolean} [isNarrated] True for the tally of a question in free play, which no lesson's caption mentions.
+ * @property {boolean} [isNarrated] True for a tally that comes from the stage's question, not from a lesson's staging.
  * @property {{ box: Box, em: number, title: string } | null} [placed]
  */
 
