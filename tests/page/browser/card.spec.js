@@ -92,7 +92,7 @@ test('the “⋯” button opens a card that injects one’s own word, which a s
   await expect(node(page, 3)).toContainText('<b>kiwi 考试');
 });
 
-test('the run waits for the card, which pauses, resumes and removes a node', async ({ page }) => {
+test('the run waits for the card, which pauses, resumes and removes a node @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol swim\nnodes 5');
   await expectCaption(page, say.hints.cut[0]);
   await openCard(page, 2);
@@ -215,7 +215,7 @@ test('Kill takes the master or a replica, and Restart the nodes that were killed
   for (const replica of replicas) await expect(node(page, replica)).toHaveText(/down/);
 });
 
-test('a card removes the chosen item from a cart', async ({ page }) => {
+test('a card removes the chosen item from a cart @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol dynamo\nnodes 6');
   for (const [button, item, holders] of [
     ['Add to cart', 'soup', 3],
@@ -245,7 +245,7 @@ test('a restricted link and a recording offer only what they allow', async ({ pa
   await expect(actions(page)).toHaveCount(0);
 });
 
-test('in This run, a card reads its own side, and acts on both', async ({ page }) => {
+test('in This run, a card reads its own side, and acts on both @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol mail\nnodes 4\nat 0s inject 1 exam');
   await compareSetting(page, 'loss', '100%');
   const [left, right] = [page.locator('#stage'), page.locator('#twin')];

@@ -35,7 +35,7 @@ test('the central server', async ({ page }) => {
   await expect(page.locator('.note.load')).toHaveText('Requests per second at the master: 0');
 });
 
-test('a gossip storm, and the same seed at the slow pace', async ({ page }) => {
+test('a gossip storm, and the same seed at the slow pace @exhaustive', async ({ page }) => {
   test.slow();
   const { press, caption } = await choose(page, 'Serf');
   await press('Rolling restart…');
@@ -60,7 +60,7 @@ test('a phone starts the storm from More, and a remote confirms it', async ({ pa
   await expect(page.locator('.below-strip')).toContainText('queues too long');
 });
 
-test('split views', async ({ page }) => {
+test('split views @exhaustive', async ({ page }) => {
   test.slow();
   const { press, caption } = await choose(page, 'SWIM');
   await press('Partition');
@@ -75,7 +75,7 @@ test('a Cassandra join', async ({ page }) => {
   await expect(page.locator('[data-node="1"]')).toHaveAccessibleName(/seed/);
 });
 
-test('a Consul lookup', async ({ page }) => {
+test('a Consul lookup @exhaustive', async ({ page }) => {
   test.slow();
   const { press, caption } = await choose(page, 'Consul');
   await press('Register');

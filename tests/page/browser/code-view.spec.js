@@ -51,7 +51,7 @@ test('no caption changes its size or wraps anew when the offer appears', async (
   expect(await looks.evaluate((seen) => Object.keys(seen).filter((text) => seen[text].size > 1))).toEqual([]);
 });
 
-test('the Code tab follows the timeline, a node and a listing', async ({ page }) => {
+test('the Code tab follows the timeline, a node and a listing @exhaustive', async ({ page }) => {
   await speedUpClock(page);
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 3');
   await page.keyboard.press('s');

@@ -27,7 +27,9 @@ async function jumpToEnd(page) {
   await settled(page, stepOf('four-nodes', 'last').key);
 }
 
-test('a student continues on the next visit, has the wrong prediction explained, and reviews it', async ({ page }) => {
+test('a student continues on the next visit, has the wrong prediction explained, and reviews it @exhaustive', async ({
+  page,
+}) => {
   const { name, options, question } = lessonOf('four-nodes').words;
   await page.goto('index.html');
   // This is all that earlier releases stored.

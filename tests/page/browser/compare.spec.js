@@ -55,7 +55,7 @@ test('This run ends with both times and what they count from, and without the bu
   await expect(right(page)).toBeHidden();
 });
 
-test('a future that was left stands beside the one that replaced it', async ({ page }) => {
+test('a future that was left stands beside the one that replaced it @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 100\nseed 1\nat 1s inject 1 pizza');
   await expect(status(page)).toContainText('know');
   await page.keyboard.press('s');

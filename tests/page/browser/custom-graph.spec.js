@@ -178,7 +178,7 @@ test('a file that is dropped while the engine starts opens afterward @disk', asy
   await expect(status(page)).toContainText('of 9 ');
 });
 
-test('the Lab plots push-sum’s time against size, with one curve per shape', async ({ page }) => {
+test('the Lab plots push-sum’s time against size, with one curve per shape @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol push-sum\nnodes 27\nset digits 10');
   await page.keyboard.press('q');
   const lab = page.locator('#lab');

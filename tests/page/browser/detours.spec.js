@@ -55,7 +55,9 @@ test('Previous run returns to what was done before the program was edited, and k
   await expect(editor).toHaveValue(/# note/);
 });
 
-test('a reload returns to both sides of This run, and Back closes it without losing a command', async ({ page }) => {
+test('a reload returns to both sides of This run, and Back closes it without losing a command @exhaustive', async ({
+  page,
+}) => {
   const right = page.locator('.versus.right');
   await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nat 0s inject 1 pizza');
   await compareSetting(page, 'fanout', '5');
@@ -112,7 +114,7 @@ test('a reload reopens the Lab, Back closes it, and a closed Lab costs no Back',
   await expect(status(page)).toContainText('of 7 ');
 });
 
-test('in a lesson, a reload returns to both sides of This run, and Back to the step', async ({ page }) => {
+test('in a lesson, a reload returns to both sides of This run, and Back to the step @exhaustive', async ({ page }) => {
   const caption = page.getByRole('heading', { level: 1 });
   await page.goto('index.html#lesson=split-and-heal&step=3');
   await expect(caption).toHaveText(/^By round 7/);

@@ -228,7 +228,9 @@ test('on a course site, a click gives the frame the keys, and a blocked download
   await expect(inside.getByRole('textbox', { name: /\.gossip$/ })).toHaveValue(/^nodes 9$/m);
 });
 
-test('on a course site, a run plays from its start, or else opens paused and can be replayed', async ({ page }) => {
+test('on a course site, a run plays from its start, or else opens paused and can be replayed @exhaustive', async ({
+  page,
+}) => {
   await openRun(page, 'nodes 7\nat 1s kill 2');
   await expect(status(page)).toContainText(words.status.down(1));
   const fromStart = await snippet(page, 'site');

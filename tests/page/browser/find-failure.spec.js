@@ -7,7 +7,7 @@ const say = words.findFailure;
 const label = (action) => words.actions[action][0];
 const boxOf = (page, action) => page.locator(`.find-failure [data-action=${action}]`).boundingBox();
 
-test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
+test('SWIM survives crashes, and takes a pause for death @exhaustive', async ({ page }) => {
   test.slow();
   const panel = page.getByRole('region', { name: label('findFailure') });
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 2');

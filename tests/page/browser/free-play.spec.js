@@ -47,7 +47,7 @@ test('an anti-entropy run plays on after its first delivery, under its own capti
   await expect(button(page, 'Pause')).toBeVisible();
 });
 
-test('the opening still ends with its ways on after a reload', async ({ page }) => {
+test('the opening still ends with its ways on after a reload @exhaustive', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await expect(button(page, 'Inject')).toBeVisible();
@@ -86,7 +86,7 @@ test('Step and Back move one round of the bars, and with Shift one event', async
   }
 });
 
-test('Esc, a click on empty space and the next action each end an update’s path', async ({ page }) => {
+test('Esc, a click on empty space and the next action each end an update’s path @exhaustive', async ({ page }) => {
   await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
   await expect(status(page)).toContainText(words.status.know(4, 4));
   const showPath = async () => {

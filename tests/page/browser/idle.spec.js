@@ -49,7 +49,7 @@ test('the untouched opening is idle, also after a reload, and wakes for the firs
   await expect(status(page)).toContainText(words.status.know(4, 4));
 });
 
-test('a paused run is idle on every tab of the workbench', async ({ page }) => {
+test('a paused run is idle on every tab of the workbench @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol swim\nnodes 6');
   await press(page, 'Pause');
   await page.keyboard.press('s');

@@ -106,7 +106,7 @@ test('“Your turn” continues the run with the task on screen, one press befor
   await page.locator('.lesson[data-step="restart-node-3/1"]').waitFor();
 });
 
-test('the first task shows all five results beside its open answer', async ({ page }) => {
+test('the first task shows all five results beside its open answer @exhaustive', async ({ page }) => {
   await openLastStep(page, 'four-nodes');
   await press(page, words.lesson.playOn);
   await press(page, words.lesson.showAnswer);

@@ -142,7 +142,7 @@ async function expectLecture(page, { open, run, tried }) {
 }
 
 for (const seed of [1, 2, 3, 4]) {
-  test(`a lecture of random events loses no command (seed ${seed})`, variant(seed <= 2), async ({ page }) => {
+  test(`a lecture of random events loses no command (seed ${seed})`, variant(seed === 1), async ({ page }) => {
     test.slow();
     await openRun(page, `protocol swim\nnodes ${NODES}`);
     const lecture = new Lecture();

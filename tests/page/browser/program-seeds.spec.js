@@ -20,7 +20,7 @@ async function openChallenge(page, path, tests) {
   await expect(page.locator('.trials li')).toHaveCount(tests);
 }
 
-test('a comment changes no failing score, even after a reload', async ({ page }) => {
+test('a comment changes no failing score, even after a reload @exhaustive', async ({ page }) => {
   await page.goto('index.html#write');
   await expect(editor(page)).toHaveValue(/your turn/);
   const starter = await editor(page).inputValue();

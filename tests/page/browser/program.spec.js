@@ -64,7 +64,7 @@ test('a mistake is told at its line, and the program outlives the page', async (
   await expect(editor(page), 'half a link takes nothing away').toHaveValue(/if known/);
 });
 
-test('who writes on what came by a link loses neither that nor a program of their own', async ({ page }) => {
+test('who writes on what came by a link loses neither that nor a program of their own @exhaustive', async ({ page }) => {
   await page.goto('index.html#write');
   await editor(page).fill(`# mine\n${SOLVED}`);
   await press(page, 'Link');
@@ -178,7 +178,7 @@ test('inspecting a node shows what it holds and prints', async ({ page }) => {
   await expect(status(page)).toContainText(words.status.down(0));
 });
 
-test('whoever opens the link of a solution sees it pass', async ({ page, browser }) => {
+test('whoever opens the link of a solution sees it pass @exhaustive', async ({ page, browser }) => {
   await page.goto('index.html#write');
   // A challenge that is cheap to grade and to draw. tests/engine/grade/ checks that every challenge's solution passes.
   const challenges = page.getByRole('combobox', { name: 'Challenge' });

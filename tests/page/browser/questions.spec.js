@@ -33,7 +33,7 @@ test('a kill is asked and answered once, and the earlier question comes back by 
   await expect(caption(page)).toHaveText(answer);
 });
 
-test('SWIM that stays split after Heal offers Join, which the remote presses', async ({ page }) => {
+test('SWIM that stays split after Heal offers Join, which the remote presses @exhaustive', async ({ page }) => {
   await openRun(
     page,
     'protocol swim\nnodes 6\nat 0s partition 1-3 | 4-6\nat 90s heal\n# stands at 91000000 us, digest 0123456789abcdef',
@@ -97,7 +97,9 @@ test('Forward plays a paused question to its next step, whose caption has the sa
   await expect(caption(page)).toHaveText('All five know that node 3 is dead.');
 });
 
-test('the remote walks back and forth through the steps, and a bar returns to its round', async ({ page }) => {
+test('the remote walks back and forth through the steps, and a bar returns to its round @exhaustive', async ({
+  page,
+}) => {
   await openRun(page, 'protocol swim\nnodes 6\nat 0s kill 3');
   await expect(caption(page)).toHaveText('All five know that node 3 is dead.');
   const current = page.getByRole('list', { name: 'Events' }).locator('[aria-current=true]');

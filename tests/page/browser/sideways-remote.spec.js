@@ -27,7 +27,9 @@ test('Right presses the highlighted button, even after a click on a node or with
   await expect(status(page)).toContainText(words.status.down(0));
 });
 
-test('at a question, Left picks an answer and Right locks it in; Shift+Left leaves the step', async ({ page }) => {
+test('at a question, Left picks an answer and Right locks it in; Shift+Left leaves the step @exhaustive', async ({
+  page,
+}) => {
   const question = stepOf('thousand', 'question');
   const lesson = page.locator('.lesson');
   await page.goto(`index.html?present${question.hash}`);

@@ -43,7 +43,9 @@ async function walkTo(page, key, line, text) {
 
 test.beforeEach(({ page }) => speedUpClock(page));
 
-test('the CAP story fits beside the cluster, and a click or the remote returns to any line', async ({ page }) => {
+test('the CAP story fits beside the cluster, and a click or the remote returns to any line @exhaustive', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openCap(page);
   await expect(lines(page)).toHaveText(CAP_LINES);

@@ -22,7 +22,10 @@ const saved = async (page, button) => readFile(await (await download(page, butto
 
 const QUICK = MINIMAL.replace('until', 'duration 0.2s\nuntil');
 
-test('a run becomes a lesson that plays by remote, offline, in a fresh profile', async ({ page, browser }, info) => {
+test('a run becomes a lesson that plays by remote, offline, in a fresh profile @exhaustive', async ({
+  page,
+  browser,
+}, info) => {
   await openRun(page, 'nodes 20\nat 0s inject 1', '', 'www/dist/gossip-workshop.html');
   await expect(status(page)).not.toContainText('round 0');
   await press(page, 'Kill');
@@ -99,7 +102,7 @@ test('a deck shows its list beside the stage, and a faulty one lists all its mis
   }
 });
 
-test('a plan with an own lesson prints, travels as a link and leads the remote', async ({ page }) => {
+test('a plan with an own lesson prints, travels as a link and leads the remote @exhaustive', async ({ page }) => {
   test.slow(); // Printing replays every lesson of the plan.
   const tombstones = lessonOf('tombstones');
   await openRun(page, 'nodes 7', '', 'www/dist/gossip-workshop.html');

@@ -21,7 +21,7 @@ test('What if takes the place of the button that sorts a large cluster', async (
   await expect(sort).toBeHidden();
 });
 
-test('the opening’s last buttons fit beside the workbench, and Home offers a replay', async ({ page }) => {
+test('the opening’s last buttons fit beside the workbench, and Home offers a replay @exhaustive', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await speedUpClock(page);
   await page.goto('index.html');

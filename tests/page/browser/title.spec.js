@@ -3,7 +3,7 @@ import { words } from '../../../www/words/words.js';
 import { speedUpClock } from './clock.js';
 import { expect, expectAccessible, expectCaption, newProfile, openRun, press, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
-import { sample } from './sampling.js';
+import { sample, variant } from './sampling.js';
 import { chooseSetting, enterSetting } from './what-if.js';
 
 const title = (page) => page.locator('#title');
@@ -31,7 +31,7 @@ test('each choice starts a run, and is one step in the history @journey', async 
   }
 });
 
-test('a size waits for Inject and shows the doubling, the next size recalls it, and rounds have no latency', async ({
+test('a size waits for Inject and shows the doubling, the next size recalls it, and rounds have no latency @exhaustive', async ({
   page,
 }) => {
   await speedUpClock(page);
@@ -66,7 +66,7 @@ test('a size waits for Inject and shows the doubling, the next size recalls it, 
 });
 
 for (const nodes of [4, 6, 12]) {
-  test(`after a visit to SWIM, node 3 of ${nodes} still needs anti-entropy`, async ({ page }) => {
+  test(`after a visit to SWIM, node 3 of ${nodes} still needs anti-entropy`, variant(nodes === 6), async ({ page }) => {
     await speedUpClock(page);
     await page.goto('index.html');
     await choose(page, 'SWIM');
@@ -159,7 +159,7 @@ test('a link can fix the size or the system, and a lesson or an embed offers no 
   await expect(title(page).locator('p')).toHaveText('Push gossip · 4 nodes');
 });
 
-test('a shape is two clicks away, reaches everyone, and is recalled by the next', async ({ page }) => {
+test('a shape is two clicks away, reaches everyone, and is recalled by the next @exhaustive', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await choose(page, 'Tree');

@@ -51,7 +51,7 @@ test('Undo takes back one gesture at a time, also after a reload, and the next a
   await expect(node(page, 4)).toHaveText(/down/);
 });
 
-test('This run follows Undo, of an added node and of an action from before it began', async ({ page }) => {
+test('This run follows Undo, of an added node and of an action from before it began @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 6');
   await kill(page, 2);
   await compareSetting(page, 'fanout', '3');
@@ -117,7 +117,7 @@ test('a long seek shows its progress, and can be stopped', async ({ page }) => {
   expect((await saved(page)).at).toBeLessThan(79_000e6);
 });
 
-test('New run draws a seed, while both replays keep the seed and the actions', async ({ page }) => {
+test('New run draws a seed, while both replays keep the seed and the actions @exhaustive', async ({ page }) => {
   await page.goto('index.html');
   await press(page, 'Inject');
   await kill(page, 3);

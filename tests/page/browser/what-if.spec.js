@@ -102,7 +102,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await expect(page.locator('html')).toHaveAttribute('data-presenter');
 });
 
-test('on a wide screen, the results stand beside the nodes, and the count takes no strip below them', async ({
+test('on a wide screen, the results stand beside the nodes, and the count takes no strip below them @exhaustive', async ({
   page,
 }) => {
   await openRun(page, RUMOR);
@@ -200,7 +200,7 @@ test('the remote’s outline reaches the results’ buttons without waiting for 
   expect(outlined.join()).toMatch(/fanout,sideBySide,keepSetting,.*resultDetails/);
 });
 
-test('a screen reader hears the verdict once', async ({ page }) => {
+test('a screen reader hears the verdict once @exhaustive', async ({ page }) => {
   await openRun(page, RUMOR);
   await page.keyboard.press(',');
   await page.evaluate(recordAnnouncements);

@@ -8,7 +8,7 @@ async function ask(page) {
   await page.getByRole('dialog').getByText(words.card.why).click();
 }
 
-test('a belief is explained, and dropping its message leaves the node stale', async ({ page }) => {
+test('a belief is explained, and dropping its message leaves the node stale @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol mail\nnodes 3\nset latency 1s\nat 0s inject 2 pizza\nat 0s inject 3');
   await expect(status(page)).toContainText(words.status.know(3, 3));
   await ask(page);

@@ -39,7 +39,9 @@ test('the workbench takes over both sides of This run, and their Close covers no
   await expect(timeline(page)).toBeVisible();
 });
 
-test('a failure that is kept brings the workbench back, and stands beside the cluster', async ({ page }) => {
+test('a failure that is kept brings the workbench back, and stands beside the cluster @exhaustive', async ({
+  page,
+}) => {
   await openWhatIfOverWorkbench(page, 'protocol swim\nnodes 5\nat 0s kill 2');
   await press(page, words.top.more);
   await press(page, label('findFailure'));
@@ -56,7 +58,7 @@ test('a failure that is kept brings the workbench back, and stands beside the cl
   await expect(timeline(page)).toBeVisible();
 });
 
-test('on a phone, a found failure stays in view, since the workbench would hide it in a closed sheet', async ({
+test('on a phone, a found failure stays in view, since the workbench would hide it in a closed sheet @exhaustive', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

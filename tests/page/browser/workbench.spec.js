@@ -104,7 +104,7 @@ test('a node is looked at from the inside, and loses its disk at one press while
   await expect(status(page)).toContainText(`${words.status.know(6, 6)}, ${words.status.down(0)}`);
 });
 
-test('every sheet unfolds, nothing keeps anybody out, and it is remembered that it was open', async ({ page }) => {
+test('every sheet unfolds, nothing keeps anybody out, and it is remembered that it was open @exhaustive', async ({ page }) => {
   await open(page, 'gossip 8\nprotocol swim\nnodes 30\nset zones 3\nat 1s kill 3\n');
   const side = page.getByRole('complementary', { name: 'Details' });
   for (const [name, holds] of [[words.workbench.colors, 'Color'], [words.workbench.statistics, words.costs.each.falseSuspicions[0]], [words.workbench.beliefs, words.beliefSheet.found]]) {

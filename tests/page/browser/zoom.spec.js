@@ -2,6 +2,7 @@
 import { speedUpClock } from './clock.js';
 import { expect, newProfile, openRun, test } from './fixtures.js';
 import { finishStep, settled, stepOf } from './lesson.js';
+import { variant } from './sampling.js';
 import { recordCanvasText } from './text-boxes.js';
 
 const SWIM = 'protocol swim\nnodes 6';
@@ -116,7 +117,8 @@ async function expectFit(page, scene) {
 }
 
 for (const language of ['en', 'de']) {
-  test(`from 600×440 up, the caption, the nodes and the buttons are in view (${language})`, async ({ page }) => {
+  const name = `from 600×440 up, the caption, the nodes and the buttons are in view (${language})`;
+  test(name, variant(language === 'de'), async ({ page }) => {
     // A window in full screen cannot be resized.
     await page.addInitScript(() => Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
     await speedUpClock(page);

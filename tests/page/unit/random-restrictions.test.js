@@ -11,7 +11,7 @@ import { app, frame, press } from '../app/app.js';
 import { nameOf } from '../app/names.js';
 import { all, cardButtons, click, inspectorButtons, visit } from '../app/restricted.js';
 import { Random } from '../random-play/random.js';
-import { EXHAUSTIVE } from '../sampling.js';
+import { EXHAUSTIVE, everyNth } from '../sampling.js';
 
 const SEEDS = EXHAUSTIVE ? [1, 2, 3] : [1];
 /** The link's own commands, which leave a node in each state. */
@@ -179,7 +179,7 @@ class Visitor {
 // The Python editor opens the runs of `program`.
 const systems = app.catalog.protocols.filter(({ name }) => name !== 'program');
 
-for (const [index, { name, knobs, default_nodes: nodes }] of systems.entries()) {
+for (const [index, { name, knobs, default_nodes: nodes }] of everyNth(4, [...systems.entries()])) {
   for (const seed of SEEDS) {
     test(`${name}, seed ${seed}: the visitor gives no forbidden command, and changes no locked setting`, async (t) => {
       const random = new Random(100 * seed + index);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { randomScenario } from '../random-play/overlaps.js';
 import { Random } from '../random-play/random.js';
-import { EXHAUSTIVE } from '../sampling.js';
+import { EXHAUSTIVE, everyNth } from '../sampling.js';
 import { HISTORIES } from '../this-run/histories.js';
 import { checkScreen } from '../this-run/oracle.js';
 import { app, openThisRun, parse, readScreen, seekBoth, showResults } from '../this-run/screen.js';
@@ -22,7 +22,7 @@ async function check(setup, name, value) {
   checkScreen(runs, await readScreen(), { isEnding: false });
 }
 
-for (const [title, name, value, scenario] of HISTORIES) {
+for (const [title, name, value, scenario] of everyNth(2, HISTORIES)) {
   test(`${title}, with ${name} ${value}`, () => check(parse(scenario), name, value));
 }
 
@@ -39,7 +39,7 @@ const SYSTEMS = [
 ];
 
 for (const [index, [system, changes]] of SYSTEMS.entries()) {
-  for (let seed = index + 1; seed <= SYSTEMS.length * (EXHAUSTIVE ? 25 : 3); seed += SYSTEMS.length) {
+  for (let seed = index + 1; seed <= SYSTEMS.length * (EXHAUSTIVE ? 25 : 1); seed += SYSTEMS.length) {
     // A rumor has nothing to count until there is an update.
     const update = /^(rumor|anti-entropy)/.test(system) ? '; at 0.5s inject 4 tea' : '';
     const scenario = randomScenario(glue, `protocol ${system}${update}`, seed);
