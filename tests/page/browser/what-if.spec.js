@@ -88,7 +88,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await press(page, WHAT_IF);
   await raiseSetting(page, 'nodes');
   await expect(status(page)).toContainText('of 5 ');
-  await selectByRemote(page, button(page, WHAT_IF));
+  await selectByRemote(page, button(page, 'Close What if'));
   await page.keyboard.press('PageDown');
   await settled(page, first.key);
   await expect(caption(page)).toHaveText(first.caption);
