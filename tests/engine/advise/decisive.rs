@@ -229,8 +229,11 @@ fn each_node_reads_a_file_that_several_include() {
 
 #[test]
 fn a_task_s_name_or_search_pattern_is_no_directive() {
-    let patterns = ["cluster-node-timeout .*", r"'cluster-node-timeout\s+[[:digit:]]{1,3}'"];
-    for (key, value) in [("name", "cluster-enabled setting"), ("regexp", patterns[0]), ("regexp", patterns[1])] {
+    for (key, value) in [
+        ("name", "cluster-enabled setting"),
+        ("regexp", "cluster-node-timeout .*"),
+        ("regexp", r"'cluster-node-timeout\s+[[:digit:]]{1,3}'"),
+    ] {
         let text = format!("- {{line: cluster-node-timeout 5000, {key}: {value}}}\n- line: cluster-enabled yes");
         assert_eq!(read(&text, Some("redis")).expect(&text).reading.knobs["node-timeout"], "5s");
     }

@@ -158,14 +158,15 @@ fn a_program_whose_writer_never_stores_in_known_is_not_measured() {
         acks.append(message)\n    if acks.count(message) >= 4: known[message[0]] = message[1]\n";
     lab.write("quorum.py", quorum);
     lab.exits(0, "run quorum.py -n 5 --until 5s");
-    // This program stores only after 110 s, and only with four peers. By then, five nodes have used up the trial.
+    lab.refuses("run quorum.py -n 4 --until 5s", "on_write() never stores its value in known");
+    // This program stores its write after 110 s, if it has four peers. With five nodes, the trial reaches its message
+    // limit before then.
     let busy = "import time\nknown, written = {}, {}\ndef on_write(key, value): written[key] = value\n\
         def on_message(sender, message): pass\ndef on_tick():\n    for peer in random_peers(4) * 3: send(peer, 0)\n    \
         if time.time() > 110 and len(random_peers(4)) == 4: known.update(written)\n";
     lab.write("busy.py", busy);
     lab.exits(0, "run busy.py -n 5 --until 5s");
     lab.refuses("run busy.py -n 4 --until 5s", "on_write() never stores its value in known");
-    lab.refuses("run quorum.py -n 4 --until 5s", "on_write() never stores its value in known");
     lab.write("no-writes.py", stub.replace("def on_write(key, value): pass\n", ""));
     lab.exits(0, "run no-writes.py --until 5s");
 }
