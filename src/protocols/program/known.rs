@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 const TICKS: usize = 3;
 /// How long a writer has to store its own write, and how large and busy the cluster may be meanwhile.
 const TRIAL_SECONDS: u32 = 120;
-const MAX_TRIAL_NODES: i64 = 100;
+const MAX_TRIAL_NODES: i64 = 1_000;
 const MAX_MESSAGES_PER_NODE: usize = 1_250;
 const MAX_STEPS_PER_NODE: u64 = 250_000;
 
@@ -27,7 +27,7 @@ pub(crate) fn check(setup: &Setup) -> Result<(), Problem> {
     }
     let Ok(code) = super::read(&setup.program) else { return Ok(()) };
     // A program may need more peers than the small cluster has, as for a quorum.
-    let own_size = setup.nodes.trim().parse().unwrap_or(NODES).min(MAX_TRIAL_NODES);
+    let own_size = setup.nodes.trim().parse().unwrap_or(NODES);
     let never_stores = |size| stores_own_write(&code, size) == Some(false);
     let message = if let Some(node) = unreadable_node(&code) {
         format!("Node {node} needs a global dict named known that maps keys to numbers.")
@@ -78,9 +78,12 @@ fn is_readable(code: &Code, memory: &mut Memory, host: &mut Sandbox) -> Option<b
 /// Writes on every node of a cluster, and returns whether any writer ever has its own write in `known`. That may
 /// happen on a later tick, or once a peer has answered.
 ///
-/// Returns `None` if the trial cannot tell: the program has no `on_write`, crashes, sends to a node outside the
-/// cluster, or needs too much work.
+/// Returns `None` if the trial cannot tell: the cluster is too large, or the program has no `on_write`, crashes, sends
+/// to a node outside the cluster, or needs too much work.
 fn stores_own_write(code: &Code, size: i64) -> Option<bool> {
+    if size > MAX_TRIAL_NODES {
+        return None;
+    }
     let mut cluster = Cluster { code, nodes: Vec::new(), messages: 0, steps: 0 };
     for me in 1..=size {
         let mut host = Sandbox::among(me, size);
@@ -123,7 +126,7 @@ impl Cluster<'_> {
         let size = self.nodes.len();
         let mut queue = VecDeque::from([(node, handler, arguments)]);
         while let Some((me, handler, arguments)) = queue.pop_front() {
-            let (memory, host) = self.nodes.iter_mut().find(|(_, host)| host.me == me)?;
+            let (memory, host) = self.nodes.get_mut(usize::try_from(me).ok()?.checked_sub(1)?)?;
             self.steps += self.code.call(memory, host, handler, &arguments).ok()?;
             let mut has_own_write = false;
             self.code.numbers(memory, "known", &mut |key, version| {

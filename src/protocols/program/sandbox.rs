@@ -39,10 +39,10 @@ impl Host for Sandbox {
     }
 
     fn peers(&mut self, count: usize) -> Vec<i64> {
-        let mut peers: Vec<_> = (1..=self.nodes).filter(|peer| *peer != self.me).collect();
-        peers.rotate_left(self.dice.below(self.nodes as u32 - 1) as usize);
-        peers.truncate(count);
-        peers
+        let others = self.nodes - 1;
+        let first = i64::from(self.dice.below(others as u32));
+        let numbers = (first..first + others).take(count).map(|index| index % others + 1);
+        numbers.map(|number| number + i64::from(number >= self.me)).collect()
     }
 
     fn random(&mut self) -> u64 {

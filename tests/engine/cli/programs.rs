@@ -159,6 +159,12 @@ fn a_program_whose_writer_never_stores_in_known_is_not_measured() {
     lab.write("quorum.py", quorum);
     lab.exits(0, "run quorum.py -n 5 --until 5s");
     lab.refuses("run quorum.py -n 4 --until 5s", "on_write() never stores its value in known");
+    // The writer needs 120 peers. No trial has 1,001 nodes, so that run is measured.
+    lab.write("quorum.py", quorum.replace('4', "120"));
+    lab.refuses("run quorum.py -n 120 --until 5s", "on_write() never stores its value in known");
+    for nodes in [121, 1_001] {
+        assert!(lab.json(&format!("run quorum.py -n {nodes} --until 5s"))["informed"].as_f64().unwrap() > 0.0);
+    }
     // This program stores its write after 110 s, if it has four peers. With five nodes, the trial reaches its message
     // limit before then.
     let busy = "import time\nknown, written = {}, {}\ndef on_write(key, value): written[key] = value\n\
