@@ -12,17 +12,17 @@ const MAX_INCLUDES: usize = 100;
 
 /// Gives the entries of each included file the precedence of their `include`, and lists the files that are missing.
 pub fn follow(input: &mut Input) {
-    let mut included = BTreeMap::new();
+    let mut by_directive = BTreeMap::new();
     let includes = input.entries.iter().enumerate().filter(|(_, entry)| is_include(entry));
     for (count, (index, entry)) in includes.enumerate() {
         let texts = if count < MAX_INCLUDES { targets(input, entry) } else { Vec::new() };
         if texts.is_empty() {
             input.missing_includes.push(entry.value.clone());
         } else {
-            included.insert(index, Vec::from_iter(texts.into_iter().flat_map(|text| text.entries.clone())));
+            by_directive.insert(index, Vec::from_iter(texts.into_iter().flat_map(|text| text.entries.clone())));
         }
     }
-    input.includes = included;
+    input.includes = by_directive;
     let included = input.included_entries();
     let mut all = Vec::from_iter(0..input.entries.len());
     all.sort_by_key(|index| !included.contains(index));
