@@ -136,7 +136,7 @@ test('every cell of an export is kept as it is', () => {
   const text = `Name,Link,Comment\nAna,${locked},"${comment.replaceAll('"', '""')}"\nRuiz, Bo,${LINK},late`;
   assert.deepEqual(readRoster(text).exported.rows, [
     ['Ana', locked, comment],
-    ['Ruiz', 'Bo', LINK, 'late'],
+    ['', '', '', 'Ruiz', 'Bo', LINK, 'late'],
   ]);
   assert.deepEqual(readRoster(`007;Ana;${LINK}`).exported, { headings: [], rows: [['007', 'Ana', LINK]] });
   assert.deepEqual(readRoster(`Ana,${LINK}\nBo ${LINK}`).exported, { headings: [], rows: [] });

@@ -56,7 +56,8 @@ const DATE = new RegExp(`(?<![\\w@.-])(?:${DAYS.join('|')})(?:${TIME})?(?![\\w@-
 
 /**
  * Returns an entry for each row but the header, and the header's line, which is 0 if there is none. `exported` has
- * the header's cells and those of each entry, or no cells if the text is only a list of names and links.
+ * the header's cells and those of each entry, or no cells if the text is only a list of names and links. The cells of
+ * a row that does not fit the header begin after its last column, so that none stands under a wrong heading.
  * @param {string} text
  * @returns {{ entries: RosterEntry[], headerLine: number, exported: { headings: string[], rows: string[][] } }}
  */
@@ -67,15 +68,18 @@ export function readRoster(text) {
   const headerLine = header?.line ?? 0;
   const rows = allRows.filter(({ line }) => line !== headerLine);
   const hashes = links.map(({ hash }) => hash);
-  const entries = rows.map((row) => {
+  const headings = header?.cells ?? [];
+  const cells = cellsOf(rows, header, links);
+  const isExport = header !== undefined || cells.some(({ length }) => length > 2);
+  const entries = rows.map((row, i) => {
     const text = row.cells.join(' ');
     const own = hashes.splice(0, countLinks(text));
     const entry = header && row.line > headerLine && readColumns(row, header, own);
-    return entry || { line: row.line, name: nameBesideLink(row), hashes: withoutRepeats(own, text) };
+    if (entry) return entry;
+    cells[i].unshift(...headings.map(() => ''));
+    return { line: row.line, name: nameBesideLink(row), hashes: withoutRepeats(own, text) };
   });
-  const cells = cellsOf(rows, header, links);
-  const isExport = header !== undefined || cells.some(({ length }) => length > 2);
-  return { entries, headerLine, exported: { headings: header?.cells ?? [], rows: isExport ? cells : [] } };
+  return { entries, headerLine, exported: { headings, rows: isExport ? cells : [] } };
 }
 
 /**
@@ -234,7 +238,7 @@ function readColumns(row, { separator, headings }, hashes) {
   const own = hashes.filter((_, i) => isLinkColumn[columnOfLink[i]]);
   const texts = headings.map((_, i) => (columns[i]?.includes(LINK) ? '' : tidy(columns[i] ?? '')));
   const id = [...new Set(texts.filter((text, i) => text && ID_HEADING.test(headings[i])))].join(' ');
-  // An email address or ID stands in for a name only in a row that has no part of one.
+  // An email address or ID stands in for a name only in a row that has no first or last name.
   const hasPart = texts.some((text, i) => text && [GIVEN_HEADING, FAMILY_HEADING].some((one) => one.test(headings[i])));
   const others = new Set(columns.filter((_, i) => !(hasPart && ID_HEADING.test(headings[i]))));
   const name = nameUnder(headings, texts) || tidy([...others].join(', ').replaceAll(LINK, '').replace(DATE, ''));
