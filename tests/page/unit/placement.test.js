@@ -7,6 +7,12 @@ import { textsOf } from '../frames/page.js';
 import { play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
 
+/** One side of This run, in windows of 1093 by 500 and 390 by 844. */
+const SMALL_SIDES = [
+  { width: 346, height: 238, letters: 14.9 },
+  { width: 187, height: 244, letters: 11.7 },
+];
+
 /** Paints a run at each step of its last question. */
 function picturesOf(scenario, size = STAGES.lesson, settings = { countsAside: true }) {
   const { engine } = play(`seed 1; ${scenario.includes('nodes') ? '' : 'nodes 6; '}protocol ${scenario}`, 40);
@@ -55,13 +61,33 @@ test('a note is nearer to its own node than to any other', () => {
   }
 });
 
-test('beside a second run, a tally is left out rather than put among its node’s arrows', () => {
-  const scenario = 'redis; nodes 16; at 1s kill 2';
-  // One side of This run, in a window of 1093 by 500.
-  const size = { width: 346, height: 238, letters: 15 };
-  const lastTally = (hasSecondRun) => picturesOf(scenario, size, { hasSecondRun }).at(-1).scene.attached.panels[0];
-  assert.ok(lastTally(false).placed);
-  assert.equal(lastTally(true).placed, null);
+test('beside a second run, a tally without a clear place shrinks to its count, and hides no node', () => {
+  for (const size of SMALL_SIDES) {
+    const lastPicture = (hasSecondRun) =>
+      picturesOf('redis; nodes 16; at 1s kill 2', size, { hasSecondRun, showsRule: false }).at(-1);
+    // A replica needs the votes of five of the eight masters.
+    assert.equal(lastPicture(false).scene.attached.panels[0].placed.dots.length, 5);
+    const { scene, texts } = lastPicture(true);
+    const { box, dots } = scene.attached.panels[0].placed;
+    assert.deepEqual(dots, []);
+    assert.ok(texts.some(({ text }) => text.startsWith('Votes: 5')));
+    const { x, y, radius } = scene.layout;
+    assert.ok(x.every((_, i) => distanceTo(box, x[i], y[i]) >= radius));
+  }
+});
+
+test('beside a second run, each of twelve Redis nodes that is up has its number', () => {
+  for (const size of SMALL_SIDES) {
+    const { scene, texts } = picturesOf('redis; nodes 12; at 1s kill 2', size, {
+      hasSecondRun: true,
+      showsRule: false,
+    }).at(-1);
+    const { x, y, radius } = scene.layout;
+    const hasNumber = (i) =>
+      texts.some((one) => one.text === String(i + 1) && Math.hypot(one.x - x[i], one.y - y[i]) < radius);
+    const unnumbered = [...x.keys()].filter((i) => !hasNumber(i)).map((i) => i + 1);
+    assert.deepEqual(unnumbered, [2]);
+  }
 });
 
 test('among twelve nodes, a timer’s label covers no bold arrow', () => {

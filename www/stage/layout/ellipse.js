@@ -7,6 +7,8 @@ const MAX_LARGE = 12;
 const PITCH = { large: 3.5, tight: 2.75, small: 2.35 };
 /** In ems. Nodes stand more tightly if that gives them this radius, which has room for a word. */
 const WORD_RADIUS = { wanted: 2.05, least: 1.75 };
+/** In ems. Nodes stand as tightly as they can for this radius, at which a replica has room for two digits. */
+const NUMBER_RADIUS = 0.9;
 /** Tags hang below their nodes, so a vertical distance counts for less. */
 const TAGGED_STRETCH = 0.75;
 /** The longer axis over the shorter. On a flatter ellipse, arrows would graze the nodes between their ends. */
@@ -57,7 +59,8 @@ export function placeOnEllipse(layout, { width, height, tagWidth = 0 }) {
   };
   const roomy = fitting(MAX_RADIUS.roomy * Math.min(width, height), pitch);
   const tight = fitting(Math.min(WORD_RADIUS.wanted * letters, MAX_RADIUS.tight * height), PITCH.tight);
-  const radius = tight >= WORD_RADIUS.least * letters ? Math.max(roomy, tight) : roomy;
+  const numbered = fitting(NUMBER_RADIUS * letters, PITCH.small);
+  const radius = Math.max(roomy, numbered, tight >= WORD_RADIUS.least * letters ? tight : 0);
   const points = outline(axesFor(radius), tagWidth > 0 ? TAGGED_STRETCH : 1);
   // With an odd count, the smaller half is centered on the right.
   const offset = count % 2 === 0 ? 0.5 : 0.75;

@@ -17,8 +17,9 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
  * @property {import('../staging.js').Sides} [side]
- * @property {boolean} [isNarrated] True for a tally that comes from the stage's question, not from a lesson's staging.
- * @property {{ box: Box, em: number, title: string } | null} [placed]
+ * @property {string[]} [briefTitles] Texts that can stand in for a whole tally, the longest first. Only a tally that
+ *   comes from the stage's question has them.
+ * @property {{ box: Box, em: number, title: string, dots: number[] } | null} [placed]
  */
 
 /** In ems. */
@@ -49,14 +50,30 @@ function extentOf(context, { title, rows, dots }) {
 }
 
 /**
- * Finds a panel's place, and reserves it.
+ * Finds a panel's place, and reserves it. A stage beside a second run is too small for arrows to go around a tally,
+ * so there a tally without a clear place shrinks to one line.
  * @param {Context} context
  * @param {Scene} scene
  * @param {Panel} panel
- * @param {boolean} [isOptional] If set, the panel is left out where every place would hide a mark or cross an arrow.
  */
-export function placePanel(context, scene, panel, isOptional = false) {
-  const titles = panel.shortTitle ? [panel.title, panel.shortTitle] : [panel.title];
+export function placePanel(context, scene, panel) {
+  const { key, title, shortTitle, briefTitles } = panel;
+  const titles = shortTitle ? [title, shortTitle] : [title];
+  panel.placed =
+    briefTitles && scene.view.room.hasSecondRun
+      ? (findPlace(context, scene, panel, titles, { sparesLines: true }) ??
+        findPlace(context, scene, { ...panel, key: `${key} brief`, dots: [] }, briefTitles, { isRequired: true }))
+      : findPlace(context, scene, panel, titles, { isRequired: true });
+}
+
+/**
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {Panel} panel
+ * @param {string[]} titles The best first.
+ * @param {Pick<import('../space.js').Request, 'isRequired' | 'sparesLines'>} options
+ */
+function findPlace(context, scene, panel, titles, options) {
   const forms = titles.flatMap((title, i) => {
     const extent = extentOf(context, { ...panel, title });
     return SCALES.map((scale, step) => ({ ...extent, title, scale, extra: i * SHORT_TITLE_COST + step * SHRINK_COST }));
@@ -66,12 +83,9 @@ export function placePanel(context, scene, panel, isOptional = false) {
     const { width, height, title, scale, extra } = forms[Math.floor(choice / spots.count) % forms.length];
     const em = scale * textScale(scene) * scene.letters;
     const { box, cost } = spots.at(choice % spots.count, { width: width * em, height: height * em });
-    return { box, em, title, cost: cost + extra };
+    return { box, em, title, dots: panel.dots, cost: cost + extra };
   };
-  panel.placed = scene.space.place(`panel ${panel.key}`, forms.length * spots.count, candidateAt, {
-    isRequired: !isOptional,
-    sparesLines: isOptional,
-  });
+  return scene.space.place(`panel ${panel.key}`, forms.length * spots.count, candidateAt, options);
 }
 
 /**
@@ -79,10 +93,10 @@ export function placePanel(context, scene, panel, isOptional = false) {
  * @param {Scene} scene
  * @param {Panel} panel
  */
-export function drawPanel(context, scene, { index, rows, dots, placed }) {
+export function drawPanel(context, scene, { index, rows, placed }) {
   if (!placed) return;
   const { palette, view, frame, drawn } = scene;
-  const { box, em, title } = placed;
+  const { box, em, title, dots } = placed;
   const isPale = view.dim.includes(index + 1) || !isUp(frame, index);
   context.globalAlpha = isPale ? DIMMED : 1;
   drawTie(context, scene, index, box);
