@@ -20,7 +20,7 @@ const MAX_STEPS_PER_NODE: u64 = 250_000;
 
 /// Returns an error if `setup` runs a program whose `known` cannot be read, or never holds what a client wrote. A
 /// program that does not compile or that crashes is accepted, because it gets its own error. So is a program that
-/// needs more work than a trial allows.
+/// needs more work or more nodes than a trial allows.
 pub(crate) fn check(setup: &Setup) -> Result<(), Problem> {
     if setup.protocol != "program" {
         return Ok(());
@@ -75,8 +75,8 @@ fn is_readable(code: &Code, memory: &mut Memory, host: &mut Sandbox) -> Option<b
     Some(has_update || code.dict_len(memory, "known") == Some(readable_entries))
 }
 
-/// Writes on every node of a cluster, and returns whether any writer ever has its own write in `known`. That may
-/// happen on a later tick, or once a peer has answered.
+/// Writes on the first nodes of a cluster and on its last, and returns whether any writer ever has its own write in
+/// `known`. That may happen on a later tick, or once a peer has answered.
 ///
 /// Returns `None` if the trial cannot tell: the cluster is too large, or the program has no `on_write`, crashes, sends
 /// to a node outside the cluster, or needs too much work.
@@ -89,7 +89,8 @@ fn stores_own_write(code: &Code, size: i64) -> Option<bool> {
         let mut host = Sandbox::among(me, size);
         cluster.nodes.push((code.begin(&mut host).ok()?, host));
     }
-    let own_writes = (1..=size).map(|me| (me, own_key(me)));
+    // With a key for every node, messages would grow with the cluster.
+    let own_writes = (1..NODES).chain([size]).map(|me| (me, own_key(me)));
     for (writer, key) in own_writes.chain([(1, key(NodeId::NOBODY))]) {
         if cluster.run(writer, "on_write", vec![Data::Text(key.into()), Data::Int(1)])? {
             return Some(true);
