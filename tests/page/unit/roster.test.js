@@ -138,6 +138,9 @@ test('every cell of an export is kept as it is', () => {
     ['Ana', locked, comment],
     ['', '', '', 'Ruiz', 'Bo', LINK, 'late'],
   ]);
+  assert.deepEqual(readRoster(`Name,Link,Comment,Group\nAna,${LINK},late, sorry,B`).exported.rows, [
+    ['Ana', LINK, '', '', 'late', 'sorry', 'B'],
+  ]);
   assert.deepEqual(readRoster(`007;Ana;${LINK}`).exported, { headings: [], rows: [['007', 'Ana', LINK]] });
   assert.deepEqual(readRoster(`Ana,${LINK}\nBo ${LINK}`).exported, { headings: [], rows: [] });
 });

@@ -56,8 +56,7 @@ const DATE = new RegExp(`(?<![\\w@.-])(?:${DAYS.join('|')})(?:${TIME})?(?![\\w@-
 
 /**
  * Returns an entry for each row but the header, and the header's line, which is 0 if there is none. `exported` has
- * the header's cells and those of each entry, or no cells if the text is only a list of names and links. The cells of
- * a row that does not fit the header begin after its last column, so that none stands under a wrong heading.
+ * the header's cells and those of each entry, or no cells if the text is only a list of names and links.
  * @param {string} text
  * @returns {{ entries: RosterEntry[], headerLine: number, exported: { headings: string[], rows: string[][] } }}
  */
@@ -68,7 +67,6 @@ export function readRoster(text) {
   const headerLine = header?.line ?? 0;
   const rows = allRows.filter(({ line }) => line !== headerLine);
   const hashes = links.map(({ hash }) => hash);
-  const headings = header?.cells ?? [];
   const cells = cellsOf(rows, header, links);
   const isExport = header !== undefined || cells.some(({ length }) => length > 2);
   const entries = rows.map((row, i) => {
@@ -76,10 +74,10 @@ export function readRoster(text) {
     const own = hashes.splice(0, countLinks(text));
     const entry = header && row.line > headerLine && readColumns(row, header, own);
     if (entry) return entry;
-    cells[i].unshift(...headings.map(() => ''));
+    if (header) cells[i] = setAside(cells[i], row, header);
     return { line: row.line, name: nameBesideLink(row), hashes: withoutRepeats(own, text) };
   });
-  return { entries, headerLine, exported: { headings, rows: isExport ? cells : [] } };
+  return { entries, headerLine, exported: { headings: header?.cells ?? [], rows: isExport ? cells : [] } };
 }
 
 /**
@@ -93,6 +91,23 @@ function cellsOf(rows, header, links) {
   const restore = (/** @type {string} */ cell) => cell.replaceAll(LINK, () => texts.next().value ?? '');
   return rows.map((row) => columnsOf(row, header?.separator ?? separatorOf(row)).map(restore));
 }
+
+/**
+ * Moves the cells that may have shifted past the header's last column. A link in its own column shows that no cell
+ * before it has.
+ * @param {string[]} cells Those of `row`, which does not fit the header.
+ * @param {Row} row
+ * @param {Header} header
+ */
+function setAside(cells, row, { separator, headings }) {
+  const columns = columnsOf(row, separator);
+  const linkHeading = linkHeadingIn(headings);
+  const inPlace = 1 + headings.findIndex((heading, i) => linkHeading?.test(heading) && columns[i]?.includes(LINK));
+  return cells.toSpliced(inPlace, 0, ...headings.slice(inPlace).map(() => ''));
+}
+
+/** @param {string[]} headings */
+const linkHeadingIn = (headings) => [LINK_HEADING, LINK_WORD].find((kind) => headings.some((one) => kind.test(one)));
 
 /** @param {string} text */
 const countLinks = (text) => text.split(LINK).length - 1;
@@ -226,7 +241,7 @@ function findHeader(rows) {
 function readColumns(row, { separator, headings }, hashes) {
   const columns = columnsOf(row, separator);
   const cellCount = row.separators.filter((found) => found === separator).length + 1;
-  const linkHeading = [LINK_HEADING, LINK_WORD].find((kind) => headings.some((heading) => kind.test(heading)));
+  const linkHeading = linkHeadingIn(headings);
   const isLinkColumn = headings.map((heading) => linkHeading?.test(heading) ?? true);
   const linkText = columns.filter((_, i) => isLinkColumn[i]).join(' ');
   // Text in the link column with a bare link beside it is the rest of a name, as in `Ruiz, Ana,LINK`.
