@@ -65,11 +65,11 @@ test('beside a second run, a tally without a clear place shrinks to its count, a
   for (const size of SMALL_SIDES) {
     const lastPicture = (hasSecondRun) =>
       picturesOf('redis; nodes 16; at 1s kill 2', size, { hasSecondRun, showsRule: false }).at(-1);
-    // A replica needs the votes of five of the eight masters.
-    assert.equal(lastPicture(false).scene.attached.panels[0].placed.dots.length, 5);
+    assert.equal(lastPicture(false).scene.attached.panels[0].placed.isBrief, false);
     const { scene, texts } = lastPicture(true);
-    const { box, dots } = scene.attached.panels[0].placed;
-    assert.deepEqual(dots, []);
+    const { box, isBrief } = scene.attached.panels[0].placed;
+    assert.ok(isBrief);
+    // A replica needs the votes of five of the eight masters.
     assert.ok(texts.some(({ text }) => text.startsWith('Votes: 5')));
     const { x, y, radius } = scene.layout;
     assert.ok(x.every((_, i) => distanceTo(box, x[i], y[i]) >= radius));

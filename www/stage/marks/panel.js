@@ -19,7 +19,8 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {import('../staging.js').Sides} [side]
  * @property {string[]} [briefTitles] Texts that can stand in for a whole tally, the longest first. Only a tally that
  *   comes from the stage's question has them.
- * @property {{ box: Box, em: number, title: string, dots: number[] } | null} [placed]
+ * @property {boolean} [isBrief] Set on the copy of a tally that has only such a text.
+ * @property {{ box: Box, em: number, title: string, isBrief: boolean } | null} [placed]
  */
 
 /** In ems. */
@@ -51,7 +52,7 @@ function extentOf(context, { title, rows, dots }) {
 
 /**
  * Finds a panel's place, and reserves it. A stage beside a second run is too small for arrows to go around a tally,
- * so there a tally without a clear place shrinks to one line.
+ * so there a tally without a clear place shrinks to one line. That may cover arrows, but no node.
  * @param {Context} context
  * @param {Scene} scene
  * @param {Panel} panel
@@ -62,7 +63,7 @@ export function placePanel(context, scene, panel) {
   panel.placed =
     briefTitles && scene.view.room.hasSecondRun
       ? (findPlace(context, scene, panel, titles, { sparesLines: true }) ??
-        findPlace(context, scene, { ...panel, key: `${key} brief`, dots: [] }, briefTitles, { isRequired: true }))
+        findPlace(context, scene, { ...panel, key: `${key} brief`, dots: [], isBrief: true }, briefTitles))
       : findPlace(context, scene, panel, titles, { isRequired: true });
 }
 
@@ -71,7 +72,7 @@ export function placePanel(context, scene, panel) {
  * @param {Scene} scene
  * @param {Panel} panel
  * @param {string[]} titles The best first.
- * @param {Pick<import('../space.js').Request, 'isRequired' | 'sparesLines'>} options
+ * @param {Pick<import('../space.js').Request, 'isRequired' | 'sparesLines'>} [options]
  */
 function findPlace(context, scene, panel, titles, options) {
   const forms = titles.flatMap((title, i) => {
@@ -83,7 +84,7 @@ function findPlace(context, scene, panel, titles, options) {
     const { width, height, title, scale, extra } = forms[Math.floor(choice / spots.count) % forms.length];
     const em = scale * textScale(scene) * scene.letters;
     const { box, cost } = spots.at(choice % spots.count, { width: width * em, height: height * em });
-    return { box, em, title, dots: panel.dots, cost: cost + extra };
+    return { box, em, title, isBrief: panel.isBrief ?? false, cost: cost + extra };
   };
   return scene.space.place(`panel ${panel.key}`, forms.length * spots.count, candidateAt, options);
 }
@@ -93,10 +94,11 @@ function findPlace(context, scene, panel, titles, options) {
  * @param {Scene} scene
  * @param {Panel} panel
  */
-export function drawPanel(context, scene, { index, rows, placed }) {
+export function drawPanel(context, scene, { index, rows, dots: allDots, placed }) {
   if (!placed) return;
   const { palette, view, frame, drawn } = scene;
-  const { box, em, title, dots } = placed;
+  const { box, em, title, isBrief } = placed;
+  const dots = isBrief ? [] : allDots;
   const isPale = view.dim.includes(index + 1) || !isUp(frame, index);
   context.globalAlpha = isPale ? DIMMED : 1;
   drawTie(context, scene, index, box);
