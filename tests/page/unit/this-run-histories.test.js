@@ -10,7 +10,7 @@ import { checkScreen } from '../this-run/oracle.js';
 import { app, openThisRun, parse, readScreen, seekBoth, showResults } from '../this-run/screen.js';
 import { glue } from '../views/render.js';
 
-/** Checks the screen after Show the results, and then at an earlier moment. */
+/** Checks the screen after Show the results, and then at an earlier moment. Returns the first. */
 async function check(setup, name, value) {
   await openThisRun(setup, name, value);
   const runs = [app.run, app.beside.run];
@@ -20,11 +20,18 @@ async function check(setup, name, value) {
   checkScreen(runs, screen, { isEnding: true });
   await seekBoth(Math.round(0.7 * app.run.shown.now));
   checkScreen(runs, await readScreen(), { isEnding: false });
+  return screen;
 }
 
 for (const [title, name, value, scenario] of everyNth(2, HISTORIES)) {
   test(`${title}, with ${name} ${value}`, () => check(parse(scenario), name, value));
 }
+
+test('Redis’s shards are timed although a node hears of the failover much later', async () => {
+  const { rows } = await check(parse('redis; seed 73; nodes 12; at 1s kill 1'), 'loss', '20%');
+  const [{ periods }] = rows;
+  assert.match(periods[0].values.join(' → '), /^[\d.]+ s → [\d.]+ s$/);
+});
 
 /** Each system, with the changes to choose from. */
 const SYSTEMS = [

@@ -8,7 +8,7 @@ import { isSettled } from '../../../engine/questions.js';
  * @typedef {object} Count
  * @property {number} yes
  * @property {number} total
- * @property {number | null} completedAt The exact time, if the count has become complete since the previous sample.
+ * @property {number | null} completedAt The time, if the count has become complete since the previous sample.
  */
 /**
  * Both sides' counts of one kind, which hold until the next sample.
@@ -36,6 +36,8 @@ const GAP_SHARE = 1 / 50;
 const MIN_GAP_US = 4000;
 /** A count can dip briefly at any time, as under false suspicions. Only a shorter dip than this may go unseen. */
 const MAX_GAP_US = 100_000;
+/** How precisely a count's completion is timed where the engine's stopwatch runs on. */
+const REPLAY_STEP_US = 1000;
 /** These kinds count what nodes believe about some subjects. */
 const ABOUT_SUBJECTS = ['dead', 'left', 'back'];
 
@@ -46,6 +48,34 @@ const ABOUT_SUBJECTS = ['dead', 'left', 'back'];
 function countedQuestions(engine) {
   const questions = engine.questions().questions.map((question) => question.rumor ?? question);
   return questions.filter(({ total, reason }) => total > 0 && reason !== 'no-update');
+}
+
+/** @param {ActionQuestion | undefined} question */
+const isFull = (question) => question !== undefined && question.yes === question.total;
+
+/**
+ * Plays a run on to `now`, and returns its counted questions. A stopwatch can wait for more than its count, as Redis's
+ * does for every node. The chart times the count, so such a question gets the count's completion as its `end`.
+ * @param {Workshop} engine
+ * @param {ActionQuestion[]} before What this returned last time.
+ * @param {number} now
+ */
+function playTo(engine, before, now) {
+  const previousAt = engine.now();
+  engine.advance(now, Infinity);
+  return countedQuestions(engine).map((question) => {
+    const isSame = (/** @type {ActionQuestion} */ { kind, start }) =>
+      kind === question.kind && start === question.start;
+    const earlier = before.find(isSame);
+    if (question.end !== null || !isFull(question) || !earlier || isFull(earlier)) return question;
+    let end = previousAt;
+    do {
+      end = Math.min(now, end + REPLAY_STEP_US);
+      engine.seek(end);
+    } while (end < now && !isFull(countedQuestions(engine).find(isSame)));
+    engine.seek(now);
+    return { ...question, end };
+  });
 }
 
 /**
@@ -128,9 +158,10 @@ export function traceBoth(glue, setups, atLeastUs) {
     const round = Math.max(...engines.map((engine) => engine.frame(0).interval));
     let end = Infinity;
     let previousAt = -1;
+    /** @type {ActionQuestion[][]} */
+    let questions = [[], []];
     for (let now = 0; ; now = nextSampleTime(actions, now)) {
-      for (const engine of engines) engine.advance(now, Infinity);
-      const questions = engines.map(countedQuestions);
+      questions = engines.map((engine, side) => playTo(engine, questions[side], now));
       record(samples, questions, previousAt, now);
       for (const [side, own] of questions.entries()) record(ownSamples[side], [own, own], previousAt, now);
       if (now >= lastAction && now < end) {
