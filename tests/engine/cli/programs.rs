@@ -159,7 +159,7 @@ fn a_program_whose_writer_never_stores_in_known_is_not_measured() {
     lab.write("quorum.py", quorum);
     lab.exits(0, "run quorum.py -n 5 --until 5s");
     lab.refuses("run quorum.py -n 4 --until 5s", "on_write() never stores its value in known");
-    // The writer needs 120 peers. No trial has 1,001 nodes, so that run is measured.
+    // The writer needs 120 peers. Above 1,000 nodes, the trial is skipped and the program is accepted.
     lab.write("quorum.py", quorum.replace('4', "120"));
     lab.refuses("run quorum.py -n 120 --until 5s", "on_write() never stores its value in known");
     for nodes in [121, 1_001] {

@@ -10,7 +10,7 @@ import { checkScreen } from '../this-run/oracle.js';
 import { app, openThisRun, parse, readScreen, seekBoth, showResults } from '../this-run/screen.js';
 import { glue } from '../views/render.js';
 
-/** Checks the screen after Show the results, and then at an earlier moment. Returns the first. */
+/** Checks the screen after Show the results, and then at an earlier moment. Returns the screen with the results. */
 async function check(setup, name, value) {
   await openThisRun(setup, name, value);
   const runs = [app.run, app.beside.run];

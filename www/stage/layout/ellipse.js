@@ -1,13 +1,13 @@
 /** Places nodes on an ellipse. No three are in line, so arrows can be straight, and halves stand left and right. */
 
 const SAMPLES = 720;
-/** Up to this many nodes usually have room for a glow, a timer and a straight arrow between neighbors. */
+/** Clusters up to this size prefer wide spacing, which fits a glow, a timer and an arrow between neighbors. */
 const MAX_LARGE = 12;
 /** From one center to the next, in radii. */
 const PITCH = { large: 3.5, tight: 2.75, small: 2.35 };
 /** In ems. Nodes stand more tightly if that gives them this radius, which has room for a word. */
 const WORD_RADIUS = { wanted: 2.05, least: 1.75 };
-/** In ems. On a small stage, any number of nodes close up to reach this radius, at which a replica fits two digits. */
+/** The radius, in ems, at which a replica can show a two-digit number. Spacing is reduced to reach this radius. */
 const NUMBER_RADIUS = 0.9;
 /** Tags hang below their nodes, so a vertical distance counts for less. */
 const TAGGED_STRETCH = 0.75;

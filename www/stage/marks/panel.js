@@ -17,9 +17,9 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
  * @property {import('../staging.js').Sides} [side]
- * @property {string[]} [briefTitles] Texts that can stand in for a whole tally, the longest first. Only a tally that
- *   comes from the stage's question has them.
- * @property {boolean} [isBrief] Set on the copy of a tally that has only such a text.
+ * @property {string[]} [briefTitles] One-line versions of a tally, longest first. Set only for tallies that come from
+ *   the stage's question.
+ * @property {boolean} [isBrief] True for the one-line version of a tally.
  * @property {{ box: Box, em: number, title: string, isBrief: boolean } | null} [placed]
  */
 
@@ -51,8 +51,8 @@ function extentOf(context, { title, rows, dots }) {
 }
 
 /**
- * Finds a panel's place, and reserves it. A stage beside a second run is too small for arrows to go around a tally,
- * so there a tally without a clear place shrinks to one line. That may cover arrows, but no node.
+ * Finds a panel's place, and reserves it. In a comparison, the stage is too small to route arrows around a tally, so
+ * a tally with no free place shrinks to one line. The line may cover arrows, and is omitted if it would cover a node.
  * @param {Context} context
  * @param {Scene} scene
  * @param {Panel} panel

@@ -93,8 +93,8 @@ function cellsOf(rows, header, links) {
 }
 
 /**
- * Moves the cells that may have shifted past the header's last column. A link in its own column shows that no cell
- * before it has.
+ * Pads a row so that possibly misaligned cells come after the header's last column. If the link is in the link column,
+ * the cells up to the link are aligned, and stay in place.
  * @param {string[]} cells Those of `row`, which does not fit the header.
  * @param {Row} row
  * @param {Header} header
@@ -253,7 +253,7 @@ function readColumns(row, { separator, headings }, hashes) {
   const own = hashes.filter((_, i) => isLinkColumn[columnOfLink[i]]);
   const texts = headings.map((_, i) => (columns[i]?.includes(LINK) ? '' : tidy(columns[i] ?? '')));
   const id = [...new Set(texts.filter((text, i) => text && ID_HEADING.test(headings[i])))].join(' ');
-  // An email address or ID stands in for a name only in a row that has no first or last name.
+  // Use the email address or ID as a fallback name only if the row has no first or last name.
   const hasPart = texts.some((text, i) => text && [GIVEN_HEADING, FAMILY_HEADING].some((one) => one.test(headings[i])));
   const others = new Set(columns.filter((_, i) => !(hasPart && ID_HEADING.test(headings[i]))));
   const name = nameUnder(headings, texts) || tidy([...others].join(', ').replaceAll(LINK, '').replace(DATE, ''));

@@ -36,7 +36,7 @@ const GAP_SHARE = 1 / 50;
 const MIN_GAP_US = 4000;
 /** A count can dip briefly at any time, as under false suspicions. Only a shorter dip than this may go unseen. */
 const MAX_GAP_US = 100_000;
-/** How precisely a count's completion is timed where the engine's stopwatch runs on. */
+/** The step size when replaying to find the moment at which a count reached its total. */
 const REPLAY_STEP_US = 1000;
 /** These kinds count what nodes believe about some subjects. */
 const ABOUT_SUBJECTS = ['dead', 'left', 'back'];
@@ -54,10 +54,10 @@ function countedQuestions(engine) {
 const isFull = (question) => question !== undefined && question.yes === question.total;
 
 /**
- * Plays a run on to `now`, and returns its counted questions. A stopwatch can wait for more than its count, as Redis's
- * does for every node. The chart times the count, so such a question gets the count's completion as its `end`.
+ * Advances a run to `now`, and returns its counted questions. A count can reach its total while the question is still
+ * open, as Redis's shard count can. The chart needs that moment, so it is found by replay and returned as `end`.
  * @param {Workshop} engine
- * @param {ActionQuestion[]} before What this returned last time.
+ * @param {ActionQuestion[]} before The result of the previous call.
  * @param {number} now
  */
 function playTo(engine, before, now) {
