@@ -1,4 +1,5 @@
 /** Places nodes on an ellipse. No three are in line, so arrows can be straight, and halves stand left and right. */
+import { MIN_RADIUS_FOR_VALUE } from './boxes.js';
 
 const SAMPLES = 720;
 /** Clusters up to this size prefer wide spacing, which fits a glow, a timer and an arrow between neighbors. */
@@ -6,7 +7,7 @@ const MAX_LARGE = 12;
 /** From one center to the next, in radii. */
 const PITCH = { large: 3.5, tight: 2.75, small: 2.35 };
 /** In ems. Nodes stand more tightly if that gives them this radius, which has room for a word. */
-const WORD_RADIUS = { wanted: 2.05, least: 1.75 };
+const WORD_RADIUS = 2.05;
 /** The radius, in ems, at which a replica can show a two-digit number. Spacing is reduced to reach this radius. */
 const NUMBER_RADIUS = 0.9;
 /** Tags hang below their nodes, so a vertical distance counts for less. */
@@ -58,9 +59,9 @@ export function placeOnEllipse(layout, { width, height, tagWidth = 0 }) {
     return radius;
   };
   const roomy = fitting(MAX_RADIUS.roomy * Math.min(width, height), pitch);
-  const tight = fitting(Math.min(WORD_RADIUS.wanted * letters, MAX_RADIUS.tight * height), PITCH.tight);
+  const tight = fitting(Math.min(WORD_RADIUS * letters, MAX_RADIUS.tight * height), PITCH.tight);
   const numbered = fitting(NUMBER_RADIUS * letters, PITCH.small);
-  const radius = Math.max(roomy, numbered, tight >= WORD_RADIUS.least * letters ? tight : 0);
+  const radius = Math.max(roomy, numbered, tight >= MIN_RADIUS_FOR_VALUE * letters ? tight : 0);
   const points = outline(axesFor(radius), tagWidth > 0 ? TAGGED_STRETCH : 1);
   // With an odd count, the smaller half is centered on the right.
   const offset = count % 2 === 0 ? 0.5 : 0.75;

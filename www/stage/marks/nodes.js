@@ -1,7 +1,7 @@
 /** Nodes as circles. The fill and the words inside say what a node holds. */
 import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
-import { fullRadius, LINE_HEIGHT } from '../layout/boxes.js';
+import { fullRadius, LINE_HEIGHT, MIN_RADIUS_FOR_VALUE } from '../layout/boxes.js';
 import { showsOperation } from '../operations.js';
 import { showsQuestions } from '../question.js';
 import { groupTag, MAX_TAGGED_NODES } from '../roles.js';
@@ -19,8 +19,7 @@ import { measure, write, writeFitting } from './text.js';
  *   sends: number }} Face
  */
 
-/** Radii, in ems, from which a node has room for a value below its number, and for a symbol there. */
-export const MIN_RADIUS_FOR_VALUE = 1.75;
+/** The radius, in ems, from which a node has room for a symbol below its number. */
 const MIN_RADIUS_FOR_SYMBOL = 1.05;
 /** In a crowd, a number that is too small for the back row still tells the presenter which node is which. */
 const CROWD = { nodes: 24, minRadius: 9 };
