@@ -1,7 +1,7 @@
 // Two runs side by side: one seed, one clock, one thing different; and a future beside the one that replaced it.
 import words from '../../../www/words/en.js';
 import { resumeClock, stepUntil } from './clock.js';
-import { expect, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { expect, expectCaption, newProfile, openRun, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 import { answer, chooseSetting, compareSetting, enterSetting } from './what-if.js';
 
@@ -29,15 +29,50 @@ test('fanout 1 against fanout 5: same start, same actions, one clock @journey', 
   await expect(right(page)).toBeHidden();
 });
 
-test('This run ends with both times and what they count from, and without the button bar it has its own Close', async ({ page }) => {
-  await page.addInitScript(() => {
+/** Collects the texts that the second stage draws in `window.written`. */
+const recordTexts = (page) =>
+  page.addInitScript(() => {
     window.written = new Set();
     const { fillText } = CanvasRenderingContext2D.prototype;
     CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
-      window.written.add(text);
+      if (this.canvas.closest?.('#twin')) window.written.add(text);
       fillText.call(this, text, ...rest);
     };
   });
+
+test('on a phone, replicas keep their tags and values, and the chart opens in place of the stages', async ({ browser, baseURL }) => {
+  const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
+  await recordTexts(page);
+  await openRun(page, 'protocol cassandra\nnodes 8\nseed 1\nat 0s put 3 item pizza');
+  await compareSetting(page, 'loss', '20%');
+  await expect(page.locator('.this-run .result small')).toHaveText('after the write');
+  await expect(page.locator('.this-run .result')).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => page.evaluate(() => [...window.written])).toEqual(expect.arrayContaining(['replica', 'pizza']));
+  const [twin, curves] = [page.locator('#twin'), page.locator('.this-run .curves')];
+  const toggle = page.getByRole('button', { name: words.actions.comparisonChart[0], exact: true });
+  const toggleBox = await toggle.boundingBox();
+  await expect(curves).toBeHidden();
+  await toggle.tap();
+  await expect(twin).toBeHidden();
+  await expect(curves).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-total=bytes]')).toBeInViewport({ ratio: 1 });
+  expect(await toggle.boundingBox()).toEqual(toggleBox);
+  await page.locator('#what-if').focus();
+  await expect(async () => {
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('body')).toHaveAttribute('data-remote', 'comparisonChart', { timeout: 500 });
+  }).toPass();
+  await page.keyboard.press('PageDown');
+  await expect(twin).toBeVisible();
+  await toggle.tap();
+  await press(page, words.actions.closeWhatIf[0]);
+  await expect(page.locator('#stage')).toBeVisible();
+  await expect(toggle).toBeHidden();
+  await page.close();
+});
+
+test('This run ends with both times and what they count from, and without the button bar it has its own Close', async ({ page }) => {
+  await recordTexts(page);
   await openRun(page, 'protocol rumor\nnodes 20\nseed 1\nset clock rounds\nat 0s inject 1 pizza', '?hide=deck');
   // Records each box of Close, from the instant at which it appears.
   await page.locator('.versus-close').evaluate((close) => {

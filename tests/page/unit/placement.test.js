@@ -10,7 +10,7 @@ import { STAGES, stageOf } from '../views/stage.js';
 /** One side of This run, in windows of 1093 by 500 and 390 by 844. */
 const SMALL_SIDES = [
   { width: 346, height: 238, letters: 14.9 },
-  { width: 187, height: 244, letters: 11.7 },
+  { width: 187, height: 354, letters: 11.7 },
 ];
 
 /** Paints a run at each step of its last question. */

@@ -24,6 +24,16 @@ function historyOf(id) {
 const resultsOf = ({ rows }) =>
   rows.flatMap(({ periods }) => periods.map(({ values, since }) => `${values.join(' → ')} ${since}`.trim()));
 
+test('of two rows, the folded chart shows the one that changed last', async () => {
+  const scenario = 'cassandra; nodes 8; seed 1; at 0s put 3; at 5s partition 1-2,5,8 | 3-4,6-7';
+  const { rows } = await endingOf(scenario, 'loss', '20%');
+  assert.deepEqual(
+    rows.map(({ kind }) => kind),
+    ['replicas', 'split'],
+  );
+  assert.equal(document.querySelector('.this-run [data-summary]').dataset.kind, 'split');
+});
+
 test('after Partition, Inject and Heal, both times count from the update', async () => {
   const screen = await endingOf(...historyOf('E1'));
   assert.equal(screen.caption, 'Fanout 1 versus fanout 3.');

@@ -19,7 +19,7 @@ const FIRST_SETTING = 'loss';
 /** The least height of a line of the list, in multiples of its font size. */
 const MIN_LINE_EMS = 1.45;
 /** The remote reaches these right after the setting that has changed. */
-const TRIAL_ACTIONS = ['revealResults', 'skipToResults', 'sideBySide', 'keepSetting'];
+const TRIAL_ACTIONS = ['revealResults', 'skipToResults', 'comparisonChart', 'sideBySide', 'keepSetting'];
 const SEARCH_ACTIONS = ['findFailure', 'startSearch', 'cancelSearch', 'keepFailure', 'closeSearch'];
 const NOTHING_WANTED = Object.freeze({ name: '', value: '', problem: '' });
 

@@ -147,7 +147,7 @@ function rowOf(row, axis) {
     }),
   );
   // A single result stands beside the heading, and several stand above their panels.
-  return html`<div class="row" data-kind=${kind}>
+  return html`<div class="row" ?data-summary=${row.isInSummary} data-kind=${kind}>
     <header class=${results.length > 1 ? 'several' : ''}><h2>${words.compare.counts[kind]}</h2>
       ${results.map(({ text }) => text)}</header>
     <div class="curves" data-top=${percent(1)} data-bottom=${percent(0)}>

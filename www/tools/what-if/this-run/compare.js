@@ -1,4 +1,5 @@
 /** A second run beside the first: the same seed and the same actions, one thing different, one clock. */
+import { button } from '../../../actions/buttons.js';
 import { byId, el, say } from '../../../ui/dom.js';
 import { ignoreSecondClick } from '../../../ui/double-click.js';
 import { lastActionAt } from '../../../engine/acts.js';
@@ -40,6 +41,7 @@ export class Comparison {
   #captions = { left: el('p', { className: 'versus left' }), right: el('p', { className: 'versus right' }) };
   #chart = el('div', { className: 'this-run' });
   #column = el('section', { className: 'this-run-column', tabIndex: 0 }, this.#chart);
+  #chartToggle = el('div', { className: 'this-run-toggle' });
   /**
    * Null unless two runs are on screen.
    * @type {Tracer | null}
@@ -59,7 +61,7 @@ export class Comparison {
   /** @param {App} app */
   constructor(app) {
     this.#app = app;
-    byId('stage').after(this.#host, this.#captions.left, this.#captions.right, this.#close, this.#column);
+    byId('stage').after(this.#host, this.#captions.left, this.#captions.right, this.#close, this.#column, this.#chartToggle);
     this.#close.addEventListener('click', (event) => {
       ignoreSecondClick(event);
       app.press('compare');
@@ -154,6 +156,7 @@ export class Comparison {
     this.#app.beside = null;
     this.#app.session.setLeash(Infinity);
     this.#app.session.modes.set('compare', false);
+    this.#app.session.modes.set('open-chart', false);
   }
 
   #stopTracing() {
@@ -232,6 +235,7 @@ export class Comparison {
     const ems = { width: this.#column.clientWidth / fontSize, height: this.#column.clientHeight / fontSize };
     this.#column.ariaLabel = words.whatIf.answers.own;
     render(chart(runs, this.#tracer, { inRounds: this.#app.view.countsRounds, ems }), this.#chart);
+    render(button(this.#app, 'comparisonChart'), this.#chartToggle);
   }
 
   restyle() {

@@ -5,7 +5,13 @@
 
 /** @import { QuestionKind } from '../../../engine/types.js' */
 /** @import { Count, Sample, Trace } from './trace.js' */
-/** @typedef {{ kind: QuestionKind, samples: Sample[], side?: number }} Row `side` is set if it has one side alone. */
+/**
+ * @typedef {object} Row
+ * @property {QuestionKind} kind
+ * @property {Sample[]} samples
+ * @property {number} [side] Set if only one side has this count.
+ * @property {boolean} [isInSummary] Whether the folded chart shows this row.
+ */
 /**
  * A stretch of the time axis, with a scale of its own. The idle time between two periods is left out.
  * @typedef {object} Period
@@ -81,7 +87,7 @@ function chooseRows(rows) {
   const byChange = candidates.toSorted((a, b) => changedAt(a) - changedAt(b));
   const ownRows = SIDES.flatMap((side) => byChange.findLast((row) => row.side === side) ?? []);
   const latest = ownRows.length > 0 ? ownRows : byChange.slice(-MAX_ROWS);
-  return rows.filter((row) => latest.includes(row));
+  return rows.filter((row) => latest.includes(row)).map((row) => ({ ...row, isInSummary: row === latest.at(-1) }));
 }
 
 /**

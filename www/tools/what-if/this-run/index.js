@@ -1,4 +1,5 @@
 /** Two runs side by side, on one clock: What if's answer for this run, or two branches. */
+import { isUpright } from '../../../ui/zoom.js';
 import { Comparison } from './compare.js';
 import { futureAt } from './futures.js';
 
@@ -8,6 +9,7 @@ import { futureAt } from './futures.js';
 export default (app) => {
   const comparison = new Comparison(app);
   const { experiment } = app.navigation;
+  const { modes } = app.session;
   /** @param {Setup} right @param {number} [from] @param {boolean} [playing] */
   const begin = async (right, from = 0, playing = true) => {
     if (!(await comparison.begin(right, from))) return;
@@ -31,6 +33,12 @@ export default (app) => {
         can: () => comparison.awaitsResult,
         act: () => comparison.skipToResults(),
       },
+      comparisonChart: {
+        needs: 'picture',
+        can: () => comparison.run !== null && isUpright() && app.stageViews.shown === undefined,
+        on: () => modes.has('open-chart'),
+        act: () => modes.set('open-chart', !modes.has('open-chart')),
+      },
       /** This future on the left, one that was left on the right. */
       compareFuture: {
         act({ run }, /** @type {number} */ branch) {
@@ -47,7 +55,7 @@ export default (app) => {
       return closes;
     },
     // What if brings back its own comparison.
-    rememberOpen: () => ({ compare: app.session.modes.has('what-if') ? null : comparison.saved }),
+    rememberOpen: () => ({ compare: modes.has('what-if') ? null : comparison.saved }),
     async reopen({ compare }, migrate) {
       if (!compare) return;
       const { signal } = app.navigation;
