@@ -61,7 +61,8 @@ export class Comparison {
   /** @param {App} app */
   constructor(app) {
     this.#app = app;
-    byId('stage').after(this.#host, this.#captions.left, this.#captions.right, this.#close, this.#column, this.#chartToggle);
+    const { left, right } = this.#captions;
+    byId('stage').after(this.#host, left, right, this.#close, this.#chartToggle, this.#column);
     this.#close.addEventListener('click', (event) => {
       ignoreSecondClick(event);
       app.press('compare');
@@ -225,6 +226,8 @@ export class Comparison {
     say(this.#captions.left, left);
     say(this.#captions.right, right);
     say(this.#close, words.notice.close);
+    // On a phone, the button shows an icon.
+    this.#close.ariaLabel = words.notice.close;
     this.#drawChart(runs);
   }
 

@@ -10,7 +10,8 @@
  * @property {QuestionKind} kind
  * @property {Sample[]} samples
  * @property {number} [side] Set if only one side has this count.
- * @property {boolean} [isInSummary] Whether the folded chart shows this row.
+ * @property {boolean} [isInSummary] Whether the folded chart shows this row: the right side's own row, or else
+ *   the row that changed last.
  */
 /**
  * A stretch of the time axis, with a scale of its own. The idle time between two periods is left out.

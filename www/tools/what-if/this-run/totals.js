@@ -39,8 +39,8 @@ const HARMS = {
   stale: (frame) => requestsIn(frame, 'stale'),
   lost: (frame) => eventsIn(frame, 'value-lost'),
   returned: (frame) => eventsIn(frame, 'value-returned'),
-  suspicions: (frame) => (frame.believes ? frame.false_suspicions : undefined),
   accused: (frame) => (frame.believes ? frame.falsely_accused : undefined),
+  suspicions: (frame) => (frame.believes ? frame.false_suspicions : undefined),
 };
 
 /**
