@@ -76,7 +76,7 @@ test('beside a second run, a tally without a clear place shrinks to its count, a
   }
 });
 
-test('beside a second run, each of twelve Redis nodes that is up has its number', () => {
+test('beside a second run, each of twelve Redis nodes has its number', () => {
   for (const size of SMALL_SIDES) {
     const { scene, texts } = picturesOf('redis; nodes 12; at 1s kill 2', size, {
       hasSecondRun: true,
@@ -86,8 +86,16 @@ test('beside a second run, each of twelve Redis nodes that is up has its number'
     const hasNumber = (i) =>
       texts.some((one) => one.text === String(i + 1) && Math.hypot(one.x - x[i], one.y - y[i]) < radius);
     const unnumbered = [...x.keys()].filter((i) => !hasNumber(i)).map((i) => i + 1);
-    assert.deepEqual(unnumbered, [2]);
+    assert.deepEqual(unnumbered, []);
   }
+});
+
+test('beside a second run in a phone’s workbench, a killed node among twelve has its number', () => {
+  const size = { width: 187, height: 256, letters: 11.7 };
+  const settings = { hasSecondRun: true, showsRule: false };
+  const { scene, texts } = picturesOf('consul; nodes 12; at 1s kill 2', size, settings).at(-1);
+  const { x, y, radius } = scene.layout;
+  assert.ok(texts.some((one) => one.text === '2' && Math.hypot(one.x - x[1], one.y - y[1]) < radius));
 });
 
 test('among twelve nodes, a timer’s label covers no bold arrow', () => {

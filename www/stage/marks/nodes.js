@@ -21,6 +21,8 @@ import { measure, write, writeFitting } from './text.js';
 
 /** The radius, in ems, from which a node has room for a symbol below its number. */
 const MIN_RADIUS_FOR_SYMBOL = 1.05;
+/** The radius, in ems, from which a stopped node has room for one digit above its symbol. */
+const MIN_RADIUS_FOR_DIGIT = 0.9;
 /** In a crowd, a number that is too small for the back row still tells the presenter which node is which. */
 const CROWD = { nodes: 24, minRadius: 9 };
 /** The nodes that a question counts, or else a protocol's first group, such as masters, are larger than the rest. */
@@ -221,7 +223,7 @@ export function drawNode(context, scene, i, face) {
  */
 function drawStopped(context, { letters, question }, number, x, y, { look, radius }) {
   const size = Math.max(letters, (question ? NUMBER_SIZE : 0.42) * radius);
-  const hasNumber = radius >= MIN_RADIUS_FOR_SYMBOL * letters && measure(context, number, 600, size) < 1.4 * radius;
+  const hasNumber = radius >= MIN_RADIUS_FOR_DIGIT * letters && measure(context, number, 600, size) < 1.4 * radius;
   const isRoomy = radius >= MIN_RADIUS_FOR_VALUE * letters;
   if (hasNumber) write(context, number, x, y - radius * (isRoomy ? 0.5 : 0.34), 600, size);
   const arm = radius * (hasNumber ? (isRoomy ? 0.3 : 0.21) : 0.42);
