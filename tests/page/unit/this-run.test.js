@@ -24,7 +24,7 @@ function historyOf(id) {
 const resultsOf = ({ rows }) =>
   rows.flatMap(({ periods }) => periods.map(({ values, since }) => `${values.join(' → ')} ${since}`.trim()));
 
-test('of two rows, the folded chart shows the one that changed last', async () => {
+test('of two rows, the collapsed chart shows the one that changed last', async () => {
   const scenario = 'cassandra; nodes 8; seed 1; at 0s put 3; at 5s partition 1-2,5,8 | 3-4,6-7';
   const { rows } = await endingOf(scenario, 'loss', '20%');
   assert.deepEqual(
@@ -32,6 +32,12 @@ test('of two rows, the folded chart shows the one that changed last', async () =
     ['replicas', 'split'],
   );
   assert.equal(document.querySelector('.this-run [data-summary]').dataset.kind, 'split');
+});
+
+test('if the sides share no count, the collapsed chart shows a result for each', async () => {
+  await endingOf('swim; nodes 6; seed 1; at 1s kill 2', 'protocol', 'redis');
+  const kinds = [...document.querySelectorAll('.this-run [data-summary]')].map(({ dataset }) => dataset.kind);
+  assert.deepEqual(kinds, ['dead', 'service']);
 });
 
 test('after Partition, Inject and Heal, both times count from the update', async () => {

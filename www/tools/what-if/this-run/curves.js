@@ -10,8 +10,7 @@
  * @property {QuestionKind} kind
  * @property {Sample[]} samples
  * @property {number} [side] Set if only one side has this count.
- * @property {boolean} [isInSummary] Whether the folded chart shows this row: the right side's own row, or else
- *   the row that changed last.
+ * @property {boolean} [isInSummary] Whether the collapsed chart shows this row.
  */
 /**
  * A stretch of the time axis, with a scale of its own. The idle time between two periods is left out.
@@ -88,7 +87,8 @@ function chooseRows(rows) {
   const byChange = candidates.toSorted((a, b) => changedAt(a) - changedAt(b));
   const ownRows = SIDES.flatMap((side) => byChange.findLast((row) => row.side === side) ?? []);
   const latest = ownRows.length > 0 ? ownRows : byChange.slice(-MAX_ROWS);
-  return rows.filter((row) => latest.includes(row)).map((row) => ({ ...row, isInSummary: row === latest.at(-1) }));
+  const summary = ownRows.length > 0 ? ownRows : byChange.slice(-1);
+  return rows.filter((row) => latest.includes(row)).map((row) => ({ ...row, isInSummary: summary.includes(row) }));
 }
 
 /**
