@@ -7,10 +7,11 @@ import { textsOf } from '../frames/page.js';
 import { play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
 
-/** One side of This run, in windows of 1093 by 500 and 390 by 844. */
+/** One side of This run, in windows of 1093 by 500 and 390 by 844, and in the latter's workbench. */
 const SMALL_SIDES = [
   { width: 346, height: 238, letters: 14.9 },
   { width: 187, height: 354, letters: 11.7 },
+  { width: 187, height: 256, letters: 11.7 },
 ];
 
 /** Paints a run at each step of its last question. */
@@ -76,26 +77,21 @@ test('beside a second run, a tally without a clear place shrinks to its count, a
   }
 });
 
-test('beside a second run, each of twelve Redis nodes has its number', () => {
-  for (const size of SMALL_SIDES) {
-    const { scene, texts } = picturesOf('redis; nodes 12; at 1s kill 2', size, {
-      hasSecondRun: true,
-      showsRule: false,
-    }).at(-1);
-    const { x, y, radius } = scene.layout;
-    const hasNumber = (i) =>
-      texts.some((one) => one.text === String(i + 1) && Math.hypot(one.x - x[i], one.y - y[i]) < radius);
-    const unnumbered = [...x.keys()].filter((i) => !hasNumber(i)).map((i) => i + 1);
-    assert.deepEqual(unnumbered, []);
-  }
-});
-
-test('beside a second run in a phone’s workbench, a killed node among twelve has its number', () => {
-  const size = { width: 187, height: 256, letters: 11.7 };
-  const settings = { hasSecondRun: true, showsRule: false };
-  const { scene, texts } = picturesOf('consul; nodes 12; at 1s kill 2', size, settings).at(-1);
+/** Returns the nodes that are drawn without a number beside a second run. */
+function unnumberedIn(scenario, size) {
+  const { scene, texts } = picturesOf(scenario, size, { hasSecondRun: true, showsRule: false }).at(-1);
   const { x, y, radius } = scene.layout;
-  assert.ok(texts.some((one) => one.text === '2' && Math.hypot(one.x - x[1], one.y - y[1]) < radius));
+  const hasNumber = (i) =>
+    texts.some((one) => one.text === String(i + 1) && Math.hypot(one.x - x[i], one.y - y[i]) < radius);
+  return [...x.keys()].filter((i) => !hasNumber(i)).map((i) => i + 1);
+}
+
+test('beside a second run, each of twelve Redis or Consul nodes has its number', () => {
+  for (const size of SMALL_SIDES) {
+    for (const protocol of ['redis', 'consul']) {
+      assert.deepEqual(unnumberedIn(`${protocol}; nodes 12; at 1s kill 2`, size), [], `${protocol}, ${size.height} px`);
+    }
+  }
 });
 
 test('among twelve nodes, a timer’s label covers no bold arrow', () => {
