@@ -19,9 +19,9 @@ import { measure, write, writeFitting } from './text.js';
  *   sends: number }} Face
  */
 
-/** The radius, in ems, from which a node has room for a symbol below its number. */
+/** The minimum radius, in ems, that fits a node's number and a symbol below the number. */
 const MIN_RADIUS_FOR_SYMBOL = 1.05;
-/** The radius, in ems, from which a stopped node has room for one digit above its symbol. */
+/** The minimum radius, in ems, at which a stopped node displays a one-digit number above its symbol. */
 const MIN_RADIUS_FOR_DIGIT = 0.9;
 /** In a crowd, a number that is too small for the back row still tells the presenter which node is which. */
 const CROWD = { nodes: 24, minRadius: 9 };

@@ -226,7 +226,7 @@ export class Comparison {
     say(this.#captions.left, left);
     say(this.#captions.right, right);
     say(this.#close, words.notice.close);
-    // On a phone, the button shows an icon.
+    // In portrait, CSS replaces the label with an icon, so set the accessible name explicitly.
     this.#close.ariaLabel = words.notice.close;
     this.#drawChart(runs);
   }

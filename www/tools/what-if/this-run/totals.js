@@ -32,7 +32,10 @@ const COSTS = {
   bytes: (frame) => bytes(frame.bytes / frame.nodes),
 };
 
-/** @satisfies {Record<string, (frame: Frame) => number | null | undefined>} */
+/**
+ * In order of priority: the collapsed chart shows only the first harm that differs.
+ * @satisfies {Record<string, (frame: Frame) => number | null | undefined>}
+ */
 const HARMS = {
   hub: ({ load }) => load?.hub?.requests_per_second,
   failed: (frame) => requestsIn(frame, 'failed'),
