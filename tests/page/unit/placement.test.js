@@ -1,7 +1,8 @@
 // In free play, a tally, a bubble or a timer's label must be read as its own node's.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { distanceTo } from '../../../www/stage/layout/boxes.js';
+import { distanceTo, MIN_RADIUS_FOR_VALUE, withTags } from '../../../www/stage/layout/boxes.js';
+import { placeWithTallyRoom } from '../../../www/stage/layout/tally-room.js';
 import { FreePlay } from '../frames/free-play.js';
 import { textsOf } from '../frames/page.js';
 import { play } from '../views/render.js';
@@ -62,18 +63,58 @@ test('a note is nearer to its own node than to any other', () => {
   }
 });
 
-test('beside a second run, a tally without a clear place shrinks to its count, and hides no node', () => {
-  for (const size of SMALL_SIDES) {
-    const lastPicture = (hasSecondRun) =>
-      picturesOf('redis; nodes 16; at 1s kill 2', size, { hasSecondRun, showsRule: false }).at(-1);
-    assert.equal(lastPicture(false).scene.attached.panels[0].placed.isBrief, false);
-    const { scene, texts } = lastPicture(true);
-    const { box, isBrief } = scene.attached.panels[0].placed;
-    assert.ok(isBrief);
-    // A replica needs the votes of five of the eight masters.
-    assert.ok(texts.some(({ text }) => text.startsWith('Votes: 5')));
-    const { x, y, radius } = scene.layout;
-    assert.ok(x.every((_, i) => distanceTo(box, x[i], y[i]) >= radius));
+/** One side of This run in a window of 1366 by 768. */
+const PROJECTOR_SIDE = { width: 434, height: 424, letters: 20 };
+
+/** Returns the last picture of a Redis failover beside a second run, and checks that its tally hides no node. */
+function failoverOf(nodes, master, size) {
+  const settings = { hasSecondRun: true, showsRule: false };
+  const { scene, texts } = picturesOf(`redis; nodes ${nodes}; at 1s kill ${master}`, size, settings).at(-1);
+  const { box, mayCoverArrows } = scene.attached.panels[0].placed;
+  const { x, y, radius } = scene.layout;
+  assert.ok(x.every((_, i) => distanceTo(box, x[i], y[i]) >= radius));
+  const inBox = texts.filter((one) => distanceTo(box, one.x, one.y) === 0).map(({ text }) => text);
+  return { inBox, mayCoverArrows };
+}
+
+test('beside a second run, a tally names its voters, and covers no arrow', () => {
+  for (const size of [PROJECTOR_SIDE, ...SMALL_SIDES]) {
+    for (const nodes of [6, 8, 12, 16]) {
+      for (const master of [1, 3]) {
+        const where = `${nodes} nodes, master ${master}, ${size.height} px`;
+        const { inBox, mayCoverArrows } = failoverOf(nodes, master, size);
+        const voters = inBox.map(Number).filter(Number.isInteger);
+        // Half of the nodes are masters, and a replica needs the votes of a majority of them.
+        assert.equal(new Set(voters).size, Math.floor(nodes / 4) + 1, where);
+        assert.ok(
+          voters.every((voter) => voter <= nodes / 2 && voter !== master),
+          where,
+        );
+        assert.ok(!mayCoverArrows, where);
+      }
+    }
+  }
+});
+
+test('beside a second run, a tally with no room for its voters shows their count', () => {
+  // A replica needs the votes of five of the eight masters.
+  assert.deepEqual(failoverOf(16, 2, { width: 300, height: 300, letters: 18.7 }).inBox, ['Votes: 5']);
+});
+
+test('the margin for a tally costs the nodes no value and no tag', () => {
+  for (const [width, height, count] of [
+    [620, 300, 9],
+    [360, 420, 6],
+    [700, 480, 18],
+    [620, 380, 9],
+    [700, 480, 12],
+  ]) {
+    const size = { width, height, letters: 20, tagWidth: 110, asks: true, isMiddleFree: true, number: false };
+    const [plain, compared] = [false, true].map((hasSecondRun) => {
+      const { radius, tagWidth } = withTags(placeWithTallyRoom(count, { ...size, hasSecondRun }), size);
+      return { hasValues: radius >= MIN_RADIUS_FOR_VALUE * size.letters, tagWidth };
+    });
+    assert.deepEqual(compared, plain, `${count} nodes in ${width} by ${height}`);
   }
 });
 

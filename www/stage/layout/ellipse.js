@@ -9,7 +9,7 @@ const PITCH = { large: 3.5, tight: 2.75, small: 2.35 };
 /** In ems. Nodes stand more tightly if that gives them this radius, which has room for a word. */
 const WORD_RADIUS = 2.05;
 /** The radius, in ems, at which a replica can show a two-digit number. Spacing is reduced to reach this radius. */
-const NUMBER_RADIUS = 0.9;
+export const NUMBER_RADIUS = 0.9;
 /** Tags hang below their nodes, so a vertical distance counts for less. */
 const TAGGED_STRETCH = 0.75;
 /** The longer axis over the shorter. On a flatter ellipse, arrows would graze the nodes between their ends. */
