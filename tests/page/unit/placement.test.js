@@ -101,6 +101,18 @@ test('beside a second run, a tally with no room for its voters shows their count
   assert.deepEqual(failoverOf(16, 2, { width: 300, height: 300, letters: 18.7 }).inBox, ['Votes: 5']);
 });
 
+test('beside a second run, a crowded ring shows the countdown for two killed masters', () => {
+  const { engine } = play('seed 1; nodes 12; protocol redis; at 1s kill 1,2', 40);
+  engine.seek(5e6);
+  const textAt = (size) => {
+    const { texts } = stageOf(engine, size, { asks: true, hasSecondRun: true, showsRule: false })();
+    return texts.map(({ text }) => text).join(' ');
+  };
+  assert.match(textAt(PROJECTOR_SIDE), /node timeout( for node [12])?:? [\d.]+\ss left/);
+  // On this narrower stage, only the time fits.
+  assert.match(textAt({ ...SMALL_SIDES[2], width: 150, letters: 14 }), /\d [\d.]+\ss left/);
+});
+
 test('the margin for a tally costs the nodes no value and no tag', () => {
   for (const [width, height, count] of [
     [620, 300, 9],

@@ -55,6 +55,16 @@ function halvesOf(text) {
   return parts.length > 2 ? [parts.slice(0, half).join(' '), parts.slice(half).join(' ')] : [text];
 }
 
+/** @param {Timer} timer */
+function timeRowOf({ left, isUpperBound, sharesName, hasFired }) {
+  const due = hasFired ? words.marks.ranOut : words.steps.due;
+  return {
+    text: sharesName && left === 0 ? due : words.marks[isUpperBound ? 'mostTimeLeft' : 'timeLeft'](left),
+    weight: 500,
+    color: /** @type {const} */ ('soft'),
+  };
+}
+
 /**
  * Returns whether there was room for the name.
  * @param {CanvasRenderingContext2D} context
@@ -62,18 +72,18 @@ function halvesOf(text) {
  * @param {Timer} timer
  */
 export function drawTimerName(context, scene, timer) {
-  const { index, name, subject, left, side, isUpperBound, sharesName, hasFired } = timer;
-  const due = hasFired ? words.marks.ranOut : words.steps.due;
-  const time = {
-    text: sharesName && left === 0 ? due : words.marks[isUpperBound ? 'mostTimeLeft' : 'timeLeft'](left),
-    weight: 500,
-    color: /** @type {const} */ ('soft'),
-  };
+  const { index, name, subject, side, sharesName } = timer;
+  const time = timeRowOf(timer);
   const forms = [[name], name.split(/ |(?<=-)/)].map((lines) => [
     ...[...lines, subject ? words.marks.forNode(subject) : ''].filter(Boolean).map((text) => ({ text, weight: 700 })),
     time,
   ]);
   if (sharesName) forms.push([...forms[1].slice(0, -1), ...halvesOf(time.text).map((text) => ({ ...time, text }))]);
+  if (sharesName && scene.view.room.hasSecondRun) {
+    // One line fits in the margin above or below a crowded ring.
+    const titles = subject ? [`${name} ${words.marks.forNode(subject)}`, name] : [name];
+    forms.push(...titles.map((title) => [{ text: `${title}: ${time.text}`, weight: 700 }]));
+  }
   if (timer.detail) {
     const withDetail = (/** @type {string[]} */ lines) =>
       forms[0].toSpliced(-1, 0, ...lines.map((text) => ({ text, weight: 500 })));
@@ -81,4 +91,22 @@ export function drawTimerName(context, scene, timer) {
   }
   const key = `timer ${index} ${name}`;
   return drawNote(context, scene, { key, index, forms, side, hasLeader: sharesName, sparesLines: sharesName });
+}
+
+/**
+ * Draws the time left without the timer's name, and returns whether there was room for it.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ * @param {Timer} timer
+ */
+export function drawTimeLeft(context, scene, timer) {
+  const { index, name } = timer;
+  const forms = [[timeRowOf(timer)]];
+  return drawNote(context, scene, {
+    key: `timer ${index} ${name} left`,
+    index,
+    forms,
+    hasLeader: true,
+    sparesLines: true,
+  });
 }
