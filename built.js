@@ -1,2 +1,2 @@
 // When the page beside this was built, for www/boot.js.
-self.builtAt = 1799567660;
+self.builtAt = 1799578342;
